@@ -42,6 +42,8 @@ class Staging:
     """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
     is_lesson: bool = False
     """Whether a lesson or an exercise runs. Then the stage draws majorities without a request."""
+    forbidden: frozenset[str] = frozenset()
+    """The first words of the actions that a challenge forbids. The rows have no buttons for them."""
 
 
 @attrs.frozen

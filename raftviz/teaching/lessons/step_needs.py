@@ -1,6 +1,6 @@
 """Finds what the window must show for a step of a lesson, besides the stage and the text.
 
-Challenges and bug hunts get all usual buttons.
+Challenges and bug hunts get all usual buttons that their rules allow.
 """
 
 import re
@@ -19,7 +19,7 @@ _SETTINGS = (
     acts.SetElectionTimeout, acts.SetHeartbeat, acts.SetDisk, acts.SetApply, acts.SetClock, acts.SetOption,
 )  # fmt: skip
 
-_TOOLS: dict[str, tuple[str, tuple[type, ...]]] = {
+_TOOLS: dict[str, tuple[str, tuple[type[acts.Action], ...]]] = {
     "crash-leader": ("Crash leader", ()),
     "partition": ("Partition", (acts.Partition,)),
     "heal": ("Heal", (acts.Heal,)),
@@ -51,7 +51,9 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
     text = _text_of(step.blocks)
     named = {id_ for id_, (name, _) in _TOOLS.items() if re.search(f"[“*]{name}[…”*]", text)}
     if _student_chooses(lesson):
-        return tuple(id_ for id_ in _TOOLS if id_ in named or id_ in _USUAL_TOOLS)
+        allows = (lesson.rules or model.ChallengeRules()).allows
+        usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_][1])}
+        return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
     solution = [
         statement.statement for block in step.all(Solution) for statement in block.statements
     ]

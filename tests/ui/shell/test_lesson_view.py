@@ -142,7 +142,9 @@ def test_the_tools_of_a_challenge_do_not_depend_on_its_solution() -> None:
         if lesson_file.lesson and lesson_file.lesson.is_challenge
     ]
     assert all(
-        {"partition", "heal"} <= {*tools_of(parsed, parsed.steps[0])} for parsed in challenges
+        (tool in tools_of(parsed, parsed.steps[0])) == parsed.rules.allows(tool)
+        for parsed in challenges
+        for tool in ("partition", "heal")
     )
 
 

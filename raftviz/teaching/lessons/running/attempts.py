@@ -13,6 +13,7 @@ from raftviz.teaching.lessons.running.trials import StepTrial
 ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
 YOUR_TURN = "The clock waits for your next action."
 STILL_OPEN = "The task is still open. Go on, or try again."
+GO_ON = "The task is still open."
 PLAY_OR_ACT = "The clock has paused. You can play, act, or try again."
 
 _MOST_LINES = 2
@@ -47,12 +48,14 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     if actions and not happened and session.is_on_whiteboard:
         title = played_title(session.history, at.branch, max(actions), at.count)
         happened = f"{shown_text(title, session.moment)}."
-    if dead_end:
+    if dead_end and dead_end.sentence:
         advice = dead_end.sentence
     elif run.lesson.is_challenge:
         advice = STILL_OPEN if session.is_on_whiteboard else PLAY_OR_ACT
-    elif not run.look_ahead.follows_solution(step, at):
+    elif not (actions and run.look_ahead.follows_solution(step, at)):
         advice = ACT_NOW if outlook.is_urgent else STILL_OPEN
+    elif dead_end:
+        return AttemptFeedback(f"{happened} {GO_ON}".strip())
     else:
         waits = AttemptFeedback(ACT_NOW if outlook.is_urgent else YOUR_TURN)
         return None if session.is_on_whiteboard else waits

@@ -40,6 +40,13 @@ def needs_play_bar(run: LessonRun) -> bool:
     return has_events or not waits or bool(has_tools) or invites_rewinding(run.lesson, step.step)
 
 
+def needs_return_note(run: LessonRun) -> bool:
+    """Return whether to say that a detour has ended. Sliders and a new scene replace the picture anyway."""
+    step = run.current
+    is_new = step.tells_return and step.returned_to == step.block_index
+    return is_new and not (step.story or begun_scenes(run))
+
+
 def begun_scenes(run: LessonRun) -> int:
     """Return how many new scenes the current step has begun so far."""
     seen = run.current.step.blocks[: run.seen_blocks]

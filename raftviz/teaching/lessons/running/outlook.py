@@ -57,7 +57,6 @@ _MOST_PLANS = 12
 
 _MISSED = "This has not finished the task."
 _INCOMPLETE = "You can still finish the task with further actions, or try again."
-_NO_WAY = "raftviz has found no way to finish the task"
 _IMPOSSIBLE = "The task is now impossible: {}."
 
 
@@ -69,6 +68,7 @@ class DeadEnd:
     """
 
     sentence: str
+    """Why the attempt misses. It is empty if a search has only run out, which proves nothing."""
     cursor: Cursor
     progress: StepProgress | None
 
@@ -207,17 +207,15 @@ class LookAhead:
     ) -> Generator[None, None, DeadEnd]:
         """Find the latest move before which a way was left."""
         proven = found.proof and _IMPOSSIBLE.format(found.proof)
-        history, moves = self._session.history, self.actions(step.position, at)
-        for number, event in reversed(moves.items()):
+        for number in reversed(self.actions(step.position, at)):
             before = self._progress_before(number, step, at)
             if before is None:
                 break
             cursor = Cursor(at.branch, number, at.branch.time_at(number))
             earlier = yield from self._ways.finding(before, cursor, explores=explores)
             if not isinstance(earlier, NoWay):
-                title = self._ways.title_of(event.act, history.state_at(at.branch, number))
-                return DeadEnd(proven or f"After “{title}”, {_NO_WAY}.", cursor, before)
-        return DeadEnd(proven or f"In this position, {_NO_WAY}.", step.start, None)
+                return DeadEnd(proven, cursor, before)
+        return DeadEnd(proven, step.start, None)
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
         """Return the progress before a move, which the student can make while the previous one plays."""

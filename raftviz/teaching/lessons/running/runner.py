@@ -16,6 +16,7 @@ import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy, Viewpoint
@@ -104,6 +105,9 @@ class LessonRun:
         secrecy = secrecy_of(
             self.current, servers, session.spoilers.details, session.spoilers.given
         )
+        if rules := self.lesson.rules:
+            words = frozenset(word for word in BY_WORD if not rules.allows(word))
+            secrecy = attrs.evolve(secrecy, staging=attrs.evolve(secrecy.staging, forbidden=words))
         if (viewpoint := self._viewpoint) is not None:
             return attrs.evolve(secrecy.only_facts, viewpoint=viewpoint)
         step = self.current
@@ -187,6 +191,14 @@ class LessonRun:
             if self.reveals.is_past_stop or self.reveals.plays_action:
                 self.reveals.leave()
             self.look_ahead.note_action(self.current, self.session.cursor)
+
+    def prepare_answer(self) -> None:
+        """Leave a review. In a hunt, also return to the end of the found run, because later steps need all of it."""
+        self.reveals.leave()
+        question, end = self.current.question, self.current.position
+        is_cut_short = shared_events(self.session.cursor, end.branch) < end.count
+        if question and question.about_bug and is_cut_short:
+            self.session.restore_cursor(end)
 
     @property
     def awaits_play(self) -> bool:
@@ -279,6 +291,7 @@ class LessonRun:
         Stored moves replay with ``next``: after a detour, they contain the solutions.
         """
         known, failures = self.steps.get(self.number + 1), len(self.blocks.failures)
+        has_acted = bool(self.look_ahead.actions(self.current.student_start, self.current.position))
         try:
             if not self.next():
                 return False
@@ -294,6 +307,7 @@ class LessonRun:
         if not (fits and self.questions.check_verdict()):
             self.reset(is_exact=True)
             self.current.returned_to = self.current.block_index
+            self.current.tells_return = has_acted
         return True
 
     def return_to_question(self) -> None:
@@ -308,6 +322,7 @@ class LessonRun:
                 if self.current.block_index >= step.block_index:
                     break
             self.current.returned_to, self.current.wrong_tries = step.block_index, step.wrong_tries
+            self.current.tells_return = True
             self.current.is_solved_by_lesson = step.is_solved_by_lesson
         self.session.come_to_rest()
 

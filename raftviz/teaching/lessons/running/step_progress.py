@@ -196,6 +196,8 @@ class StepProgress:
     """The student's actions with the bug and without the bug, if the step compares them."""
     returned_to: int | None = None
     """The index of the block at which the lesson has left the student's detour for the solutions, or None."""
+    tells_return: bool = False
+    """Whether this return replaces a picture that the student has just made, and so needs a note."""
     question_departure: Departure | None = None
     """How the cluster differs from what the open question assumes, or None."""
     position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)

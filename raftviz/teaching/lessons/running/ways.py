@@ -90,9 +90,9 @@ class WayFinder:
         if move is None or move.why_not(world):
             return None
         move, state = move.resolved(world), world.history.state_at(*world.place)
-        return NextMove(move, _idea(move, state), f"{self.title_of(move, state)}.")
+        return NextMove(move, _idea(move, state), f"{self._title_of(move, state)}.")
 
-    def title_of(self, move: acts.Action, before: State) -> str:
+    def _title_of(self, move: acts.Action, before: State) -> str:
         """Return a move in the words of the whiteboard, without the ideas that the lesson still hides."""
         moment = self._session.moment
         return shown_text(move_title(move, before, moment.naming), moment)

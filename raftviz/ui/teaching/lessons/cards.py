@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.blocks import Bugfix, PlayedAction, Task, WritingTask
+from raftviz.teaching.lessons.blocks import Bugfix, PlayedAction, SliderTask, Task, WritingTask
 from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
 from raftviz.teaching.lessons.questions import Question
@@ -204,7 +204,9 @@ class TaskCard(StepCard):
         mark.setAccessibleName("done" if done else "to do")
         mark.setPixmap(mark_icon(self._theme, right=done or None).pixmap(_MARK_PX))
         sentence = task.linked_text or task.sentence
-        words = sentence_label(sentence, lessons, self._theme, scale=self._scale, bold=not done)
+        # Thinner letters can need fewer lines, which would move the sliders below them.
+        bold = not done or isinstance(task, SliderTask)
+        words = sentence_label(sentence, lessons, self._theme, scale=self._scale, bold=bold)
         mark.setFixedSize(_MARK_PX, max(_MARK_PX, words.fontMetrics().height()))
         self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
 

@@ -174,7 +174,10 @@ class LessonController(QObject):
         return self._has_closing and not self._wants_closing
 
     def go_forward(self) -> None:
-        """Go to the next step, or from the last step to the closing screen."""
+        """Go to the next step, or from the last step to the closing screen. A hidden proof comes first."""
+        if self.side_trips.hides_proof:
+            self.side_trips.go_on()
+            return
         if not self.can_finish:
             self.steps.next()
             return

@@ -30,7 +30,7 @@ class OwnCluster:
         filing = self._filing
         if keeps and filing.session is not self._lesson:
             before = filing.autosave.unsaved_sessions()
-            self._filed = None if filing.session.is_real_cluster else filing.filed
+            self._filed = filing.filed if _is_own(filing.filed) else None
             open_session()
             after = filing.autosave.unsaved_sessions()
             self._copies = [copy for copy in after if copy not in before]
@@ -57,3 +57,10 @@ class OwnCluster:
             and filing.autosave.save_now()
         ):
             self._copies[0].delete()
+
+
+def _is_own(filed: "SessionFile") -> bool:
+    """Return whether the user has opened, changed or played a session, and can return to it."""
+    session = filed.session
+    is_used = filed.path or len(session.branch) or filed.is_modified
+    return bool(is_used) and not session.is_real_cluster

@@ -19,6 +19,7 @@ from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -104,6 +105,7 @@ class LessonPanel(View):
         lessons.active.view.focus_changed.connect(self.refresh)
         context.actions["lesson-tools"].enabledChanged.connect(self._show_hide_tools)
         context.actions["play"].triggered.connect(self._play_next_action)
+        context.get(Stage).logs.moves.skip_wanted.connect(lessons.steps.play_on)
         context.session.session_changed.connect(self._show_leave)
         context.session.state_changed.connect(self._show_outlook)
 
@@ -242,7 +244,7 @@ class LessonPanel(View):
         if run and self._plays:
             self._play(run)
             return
-        if self.lessons.can_finish:
+        if self.lessons.can_finish or self.lessons.side_trips.hides_proof:
             self.lessons.go_forward()
             return
         self.lessons.steps.skip_exercises()

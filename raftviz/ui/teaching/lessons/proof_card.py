@@ -13,19 +13,26 @@ from raftviz.ui.teaching.lessons.cards import StepCard, explanation_label
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 
+class NewProofCard(StepCard):
+    """The lines that the current step has added. The page keeps them in view."""
+
+
 def proof_cards(
     run: LessonRun, lessons: LessonController, theme: Theme, scale: float
 ) -> Iterator[StepCard]:
-    """Yield a card with the lines so far, if there are any. Those of the current step stand out."""
+    """Yield a card for the lines of earlier steps, and one for those of the current step."""
     earlier = [line for step in run.lesson.steps[: run.number] for line in step.all(ProofLine)]
     won = run.current.step.all(ProofLine) if run.current.is_done else []
-    if not (earlier or won):
-        return
-    card = StepCard("The proof")
-    card.column.setSpacing(4)
-    for number, line in enumerate([*earlier, *won], 1):
-        tone = "accent" if line in won else ""
-        mark = text_label(f"{number}.", scale=scale, tone=tone or "muted", wraps=False)
-        claim = explanation_label(line.claim, lessons, theme, scale=scale, tone=tone)
-        card.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (claim, 1), spacing=6))
-    yield card
+    for lines, first, kind, tone in (
+        (earlier, 1, StepCard, ""),
+        (won, len(earlier) + 1, NewProofCard, "accent"),
+    ):
+        if not lines:
+            continue
+        card = kind("The proof" if first == 1 else "")
+        card.column.setSpacing(4)
+        for number, line in enumerate(lines, first):
+            mark = text_label(f"{number}.", scale=scale, tone=tone or "muted", wraps=False)
+            claim = explanation_label(line.claim, lessons, theme, scale=scale, tone=tone)
+            card.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (claim, 1), spacing=6))
+        yield card

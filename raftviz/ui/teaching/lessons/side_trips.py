@@ -46,6 +46,14 @@ class SideTrips(QObject):
         """Whether the stage shows a review."""
         return self.review is not None
 
+    @property
+    def hides_proof(self) -> bool:
+        """Whether a review keeps the student from seeing what the step adds to the proof."""
+        from raftviz.teaching.lessons.blocks import ProofLine
+
+        run = self._active.run
+        return self.is_away and run is not None and bool(run.current.step.all(ProofLine))
+
     def show(self, answer: "Answer") -> None:
         """Show what a wrong decision causes, or would have caused.
 

@@ -104,7 +104,7 @@ class StepController(QObject):
         if (run := self._run) is None or run.current.question is None:
             return
         self._side_trips.close()
-        run.reveals.leave()
+        run.prepare_answer()
         if not (run.is_slide or run.questions.check_verdict()):
             self._active.update()
             return
@@ -160,6 +160,14 @@ class StepController(QObject):
         self._active.update()
         self._controller.refresh()
         if run.reveals.is_behind:
+            self._controller.play()
+
+    def play_on(self) -> None:
+        """After a skipped move, play the rest of an answer, a history or a solution."""
+        run = self._run
+        if run is None or run.is_slide or run.session is not self._controller.session:
+            return
+        if run.current.hidden_answer or run.reveals.plays_action or run.is_demonstrating:
             self._controller.play()
 
     def skip_exercises(self) -> None:

@@ -14,6 +14,7 @@ from raftviz.ui.teaching.lessons.decide_card import is_due
 from raftviz.ui.teaching.lessons.homework_step import first_tries
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom, keep_numbers_with_words
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from raftviz.ui.teaching.lessons.proof_card import NewProofCard
 from raftviz.ui.teaching.lessons.scrolling import (
     StepArea,
     next_to_do,
@@ -73,7 +74,7 @@ class StepPage(StepArea):
             page.adjustSize()
             self.verticalScrollBar().setValue(at)
         self._scroll_to_change(run, widgets, same_step=same_step)
-        self.pin(next_to_do(widgets))
+        self.pin(next_to_do(widgets) or page.findChild(NewProofCard))
 
     def _scroll_to_change(self, run: LessonRun, widgets: list[QWidget], *, same_step: bool) -> None:
         step = run.current

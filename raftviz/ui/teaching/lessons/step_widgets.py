@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
@@ -41,7 +42,7 @@ from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 
-RETURNED = "The picture has returned to the story. Your own attempt stays in History."
+RETURNED = "The story continues from the lesson's own solution."
 
 
 class StepWidgets:
@@ -150,7 +151,7 @@ class StepWidgets:
         for hint in self.open_hints(run):
             self.hint = cards.StepCard(hint.title, self._hint_label(hint, run))
             widgets.append(self.hint)
-        if step.returned_to == step.block_index:
+        if needs_return_note(run):
             widgets.insert(0, text_label(RETURNED, tone="accent"))
         tasks_count = self._lessons.is_homework and not self._lessons.steps.follows_page()
         if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):

@@ -96,6 +96,9 @@ class RandomStudent:
         elif feedback and feedback.retry and (not outlook.way or self._chance.random() < 0.5):
             self.counts["retries"] += 1
             run.undo(feedback.retry)
+        elif feedback and outlook.dead_end and not outlook.dead_end.sentence:
+            self.counts["retries"] += 1
+            run.reset()  # No hint names a move, so the student clicks “Restart step”.
         else:
             if not feedback and run.look_ahead.actions(step.position, run.session.cursor):
                 self._fail("silence")

@@ -101,3 +101,9 @@ def test_a_restart_keeps_the_opened_hints():
     run.current.hints = 1
     run.reset()
     assert run.current.hints == 1
+
+
+def test_a_search_that_runs_out_does_not_blame_a_move_of_the_solution(monkeypatch):
+    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
+    text = LOSE.replace("any_leader and", "S2.last_log_index == 3 and")
+    assert attempt(text, Elect(2), BOARD)[1].retry is None

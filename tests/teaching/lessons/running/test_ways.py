@@ -5,6 +5,7 @@ from random import Random
 import pytest
 
 from raftviz.core.sim.actions.types import Action, Copy, Crash, Elect, ReachVoters, Request
+from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.hints import whiteboard_hints
 from raftviz.teaching.lessons.running.outlook import DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -160,11 +161,11 @@ def test_a_hint_names_the_command_that_a_click_sends() -> None:
 
 
 @pytest.mark.slow
-def test_a_search_is_silent_until_it_has_found_no_way(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_search_that_runs_out_claims_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 500)
     run = after(*OVERWRITING, Crash(3), text=with_goal('copies("x=1") == 2', "copy S1 -> S5"))
     assert first_word(run) is None
-    assert dead_end_of(run).sentence.endswith("raftviz has found no way to finish the task.")
+    assert not dead_end_of(run).sentence
 
 
 def test_a_dead_end_gives_a_reason_for_each_alternative() -> None:
@@ -220,3 +221,13 @@ def test_the_search_copies_a_part_of_a_log_to_a_majority() -> None:
     run = after(Request("x=2", 1), text=text, head=head)
     assert not any(run.look_ahead.looking(run.current, run.session.cursor))
     assert outlook_of(run).next_move
+
+
+def test_a_return_long_after_the_students_moves_gets_no_note() -> None:
+    run = after(
+        Elect(3, (4, 5)), text=LOSE.replace("# Afterwards", "# Rest\n\nLook.\n\n# Afterwards")
+    )
+    run.next()
+    run.next_without_detour()
+    assert run.current.returned_to is not None
+    assert not needs_return_note(run)

@@ -59,3 +59,9 @@ def test_the_link_appears_at_the_end_of_a_lesson(person: Person) -> None:
         if run.current.question is not None:
             person.window.lessons.steps.answer(run.current.question.answer)
     assert panel(person).leave.isVisible()
+
+
+def test_an_untouched_cluster_gets_no_link(shared_window: SharedWindow) -> None:
+    lessons = shared_window.open(Session.of_settings(Settings())).window.lessons
+    lessons.open("why-agree")
+    assert not lessons.active.own_cluster.can_reopen

@@ -52,6 +52,12 @@ class BoardCommand(Enum):
     CHANGE_MEMBERS = "Change members…"
 
 
+_WORDS = {
+    BoardCommand.WRITE: acts.Request.word,
+    BoardCommand.ADD_SERVER: acts.CreateServer.word,
+    BoardCommand.CHANGE_MEMBERS: acts.ChangeMembers.word,
+}
+
 Offered = acts.Action | BoardCommand | PositionEdit
 
 _Button = tuple[str, acts.Action, bool]
@@ -101,6 +107,8 @@ class MoveOffers:
         self.all = [offer for at in rows for offer in self._of_row(at)]
         if rows and adds_servers and not grid.room.is_slide:
             self.all += self._below_rows()
+        if forbidden := state.moment.secrecy.staging.forbidden:
+            self.all = [offer for offer in self.all if _word_of(offer.move) not in forbidden]
         if rows and (link := grid.room.mishaps_link):
             wide = text_width(link, self._size, bold=True) + self._size / 2
             box = grid.footer.moved(sum(place.w for place in grid.links), 0)._replace(w=wide)
@@ -355,6 +363,13 @@ class MoveOffers:
         entry, shape = self._cluster.hosts[server].server.log[index], self.grid.shape
         has_term = "terms" in self.table.details
         return TileLook(entry.term, tile_text(entry), (shape.size, shape.small), has_term)
+
+
+def _word_of(move: Offered) -> str:
+    """Return the first word of the action that a button performs, or "" if it has none."""
+    if isinstance(move, BoardCommand):
+        return _WORDS.get(move, "")
+    return move.word if isinstance(move, acts.Action) else ""
 
 
 def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:

@@ -1,0 +1,65 @@
+"""Going back, skipping and going on lose nothing that a lesson must show."""
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.teaching.lessons.proof_card import NewProofCard
+from tests.teaching.lessons.running.sample_tasks import BOARD
+from tests.teaching.lessons.sample_hunts import HEAD, QUESTIONS, TASK
+from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson_file
+from tests.ui.teaching.lessons.student import Student
+
+pytestmark = pytest.mark.slow
+
+PROOF = "\n```{proof}\nMajorities overlap.\n```\n"
+
+
+@pytest.fixture
+def opened(shared_window, tmp_path):
+    person = shared_window.open(Session.of_settings(Settings()))
+    return lambda text, head: Student(person, lesson_file(tmp_path, text, head))
+
+
+def test_an_answer_in_the_past_keeps_the_violation_of_a_hunt(opened):
+    student = opened(TASK + QUESTIONS, HEAD)
+    student.go_to("repair-it")
+    run = student.run
+    run.session.seek_event(3)
+    student.place.lessons.steps.answer(run.questions.correct_answer(run.current.question).value)
+    assert run.session.violations
+
+
+def test_next_shows_the_proof_that_a_side_trip_has_hidden(opened):
+    student = opened(REPAIR + PROOF, REPAIR_HEAD)
+    lessons = student.place.lessons
+    while decision := student.run.current.open_decision:
+        lessons.steps.answer(float(not decision.right))
+    student.place.buttons.on.click()
+    QApplication.processEvents()
+    assert any(card.isVisible() for card in student.place.findChildren(NewProofCard))
+
+
+def test_the_newest_line_of_a_long_proof_is_in_view(opened):
+    student = opened(f"# A\n\nText.\n{PROOF * 50}\n# B\n\nText.\n{PROOF}", BOARD)
+    student.go_on()
+    QApplication.processEvents()
+    assert not student.place.findChildren(NewProofCard)[-1].visibleRegion().isEmpty()
+
+
+def test_the_answer_comes_by_itself_after_a_skipped_move(opened):
+    question = "```{predict} Who leads?\nanswer: leader\nwithin: 1 s\n```\n"
+    moves = "```{do}\ncopy S1 -> S2\nelect S2 with S1 S3\n```\n"
+    student = opened(f"# A\n\nText.\n\n{question}{moves}", BOARD)
+    student.place.lessons.steps.answer(2)
+    student.person.window.stage.logs.moves.skip_wanted.emit()
+    student.person.wait(60, frames=60)
+    assert student.run.current.is_done
+
+
+def test_the_rows_offer_only_what_a_challenge_allows(opened):
+    head = "---\ntitle: A test\nchallenge: true\nallow: [timeout]\n---\n"
+    student = opened("# A\n\n```{until} Elect S2.\nleader == S2\n```\n", head)
+    student.person.wait(1, frames=2)
+    assert {offer.move.word for offer in student.person.window.logs.moves.offers.all} == {"timeout"}
