@@ -193,10 +193,7 @@ class _Conflict:
             self._filled(places),
             values=frozenset({server.id} if once.values != twice.values else ()),
             key=self._key_of(second),
-            notes=(
-                (server.id, f"{self._words(second)} requested once"),
-                (server.id, "executed twice"),
-            ),
+            notes=((server.id, self._words(second)), (server.id, "executed again")),
         )
 
     def different_values(self) -> Harm:

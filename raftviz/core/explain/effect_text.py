@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 
-from raftviz.core.explain.effects import Effect, holders
+from raftviz.core.explain.effects import Effect, holders, is_retry
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold, has_condition
 from raftviz.core.explain.receipts import ticket_holder
@@ -109,6 +109,8 @@ class EffectText:
                 return self._say(
                     "{me} is not the <leader>, so it rejected {command}.", command=command
                 )
+            case MilestoneKind.APPEND if is_retry(effect, self._moment.branch):
+                return self._say("{me} appended {entries} again: the request was repeated.")
             case MilestoneKind.APPEND:
                 return self._say("{me} appended {entries} to its log.")
             # The server has not “stored” the entries yet: it is still writing them to its disk.

@@ -9,6 +9,7 @@ from collections.abc import Hashable, Iterable, Iterator
 import attrs
 
 from raftviz.core.explain.entry_words import MOST_NAMED
+from raftviz.core.explain.receipts import entries_with
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
@@ -105,6 +106,15 @@ def holders(entry: Entry, moment: Moment, count: int) -> set[int]:
         if host.server.log.term_at(entry.index) == entry.term
         or (is_committed and entry.index < host.server.log.snapshot_index)
     }
+
+
+def is_retry(effect: Effect, branch: Branch) -> bool:
+    """Return whether the only entry of an effect repeats a request that is earlier in the same log."""
+    host = branch[effect.number].after
+    match effect.entries:
+        case [entry] if entry.command and entry.command.client and isinstance(host, Host):
+            return any(other.index < entry.index for other in entries_with(entry.command, host))
+    return False
 
 
 def _effect(

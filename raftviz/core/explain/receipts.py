@@ -9,6 +9,7 @@ from raftviz.core.sim.clients.client import Client, is_new_attempt
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.repeats import skipped_between
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse, NotLeader
@@ -21,6 +22,8 @@ from raftviz.raft.state_machine import (
 )
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
+
+_REFUSALS = (SESSION_EXPIRED, INVALID_COMMAND)
 
 _MOST_EVENTS = 200
 """Only this number of the last events of each client is searched for receipts."""
@@ -59,6 +62,8 @@ class Receipt:
         is_count = isinstance(self.machine, SeatsMachine) and self.result.isdigit()
         if is_count and not self.is_broken:  # An old count must not look like a current value.
             return f"read: {self.result} booked", f"read: {self.result}"
+        if self.result in _REFUSALS:
+            return self.text, self.result, "error"
         if not self.passenger:
             return self.text, self.result
         return (self.passenger + " ✗" * self.is_broken,)
@@ -76,8 +81,7 @@ class Receipt:
 
 def ticket_holder(command: str, result: str) -> str:
     """If a response is the ticket for a seat, return the name of its passenger. Otherwise return ""."""
-    is_refusal = result in (SESSION_EXPIRED, INVALID_COMMAND)
-    return "" if is_refusal else for_display(passenger_of(command))
+    return "" if result in _REFUSALS else for_display(passenger_of(command))
 
 
 def receipt_words(command: str, result: str, machine: Machine | None = None) -> str:
@@ -115,7 +119,7 @@ def receipt_in(branch: Branch, number: int) -> Receipt | None:
     (command, result), cause = response, record.event.flight.cause
     if cause < 0 or not isinstance(host := branch[cause].after, Host):
         return Receipt(number, command, result, None, is_broken=False)
-    entry, machine = _entry_of(command, host), host.server.replica.machine
+    entry, machine = _entry_of(command, branch[cause].before, host), host.server.replica.machine
     return Receipt(number, command, result, entry, is_broken=False, machine=machine)
 
 
@@ -196,10 +200,23 @@ def _response_in(record: Record) -> tuple[Command, str] | None:
     return before.operation.command, "?" if "result" in event.flight.unknown else message.result
 
 
-def _entry_of(command: Command, responder: Host) -> Entry | None:
-    log = responder.server.log
+def entries_with(command: Command, host: Host) -> list[Entry]:
+    """Return the recent entries of a server that contain a request, oldest first."""
+    log = host.server.log
     entries = log.slice_with_compacted(max(1, log.last_index - _MOST_ENTRIES), log.last_index)
-    return next((entry for entry in entries if entry.command == command), None)
+    return [entry for entry in entries if entry.command == command]
+
+
+def _entry_of(command: Command, before: object, responder: Host) -> Entry | None:
+    """Return the entry that gave a response its result. A skipped repeat has the result of the first entry."""
+    entries = entries_with(command, responder)
+    if entries[1:] and isinstance(before, Host):
+        old, new = before.server, responder.server
+        skipped = skipped_between(old, new)
+        for entry in entries:
+            if old.last_applied < entry.index <= new.last_applied and entry.index not in skipped:
+                return entry
+    return entries[0] if entries else None
 
 
 def _is_lost(moment: Moment, entry: Entry) -> bool:

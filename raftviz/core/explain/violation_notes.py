@@ -28,7 +28,7 @@ NOTES = {
     properties.NO_PANIC: "stopped on an error",
     properties.TIMELY_REPLICATION: "leaves a follower behind",
     properties.BOUNDED_MESSAGES: "sent a request twice",
-    properties.ONE_CHANGE_AT_A_TIME: "new members too early",
+    properties.ONE_CHANGE_AT_A_TIME: "changed members too early",
     properties.OVERLAPPING_MAJORITIES: "allowed two majorities",
     properties.PRE_VOTE_BEFORE_ELECTION: "had too few pre-votes",
     properties.LEADER_KEEPS_A_MAJORITY: "led without a majority",

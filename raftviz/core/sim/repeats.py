@@ -52,7 +52,11 @@ def _read(history: History, branch: Branch, count: int) -> None:
         if not (isinstance(before, Host) and isinstance(after, Host)):
             continue
         applied = before.server.last_applied
-        found = _skipped(before.server, after.server) if before.unknown.isdisjoint(_NEEDED) else []
+        found = (
+            skipped_between(before.server, after.server)
+            if before.unknown.isdisjoint(_NEEDED)
+            else []
+        )
         if found:
             bugs = history.network_at(branch, number).variants_of(after.id)
             if any(bug in VARIANTS and VARIANTS[bug].rule == "execute" for bug in bugs):
@@ -64,7 +68,7 @@ def _read(history: History, branch: Branch, count: int) -> None:
             branch.skips.setdefault(after.id, []).append(change)
 
 
-def _skipped(before: Server, after: Server) -> list[int]:
+def skipped_between(before: Server, after: Server) -> list[int]:
     """Return the repeats among the entries that a server applied in one event, if they had no effect."""
     entries = after.log.slice_with_compacted(before.last_applied + 1, after.last_applied)
     replica, found = before.replica, []

@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.explain.effect_text import EffectText, is_unusual
-from raftviz.core.explain.effects import Effect, effects_since, holders, merged
+from raftviz.core.explain.effects import Effect, effects_since, holders, is_retry, merged
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import has_condition
 from raftviz.core.explain.majorities.argument import Argument
@@ -213,7 +213,8 @@ class _MoveTeller:
         if self._moment.committed.event_of(last.index, last.term) is not None:
             return say("{it} was already <committed>.", it=it)
         if effect.by_leader:
-            return say("No other server has it yet.")
+            new = f"entry {last.index}" if is_retry(effect, self._moment.branch) else "it"
+            return say("No other server has {new} yet.", new=new)
         reason = why_uncommitted(self._moment, last.index, last.term)
         return paragraph(say("{it} is not <committed> yet.", it=it), reason)
 

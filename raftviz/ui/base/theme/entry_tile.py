@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
-from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -60,14 +60,23 @@ def tile_text(entry: Entry) -> str:
     return _shown(entry.command.text) if entry.command else ""
 
 
-def serial_text(entry: Entry, naming: Naming) -> str:
-    """Return the client and the serial number of an entry's command, such as “C1·2”, if it has them."""
+def serial_text(entry: Entry, naming: Naming, *, is_numbered: bool = True) -> str:
+    """Return the client and the serial number of an entry's command, such as “C1·2”, if it has them.
+
+    Without numbers, only a registration names its client, because all registrations have the same text.
+    """
     command = entry.command
-    return f"{naming.name(command.client)}·{command.serial}" if command and command.client else ""
+    if not (command and command.client):
+        return ""
+    if is_numbered:
+        return f"{naming.name(command.client)}·{command.serial}"
+    return naming.name(command.client) if session_limit(command.text) else ""
 
 
 @lru_cache(maxsize=64)
 def _shown(command: str) -> str:
+    if session_limit(command):  # The limit would look like the number of the session.
+        return "register"
     return for_display((passenger_of(command) or command)[:_LONGEST_TEXT])
 
 

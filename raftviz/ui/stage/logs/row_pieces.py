@@ -74,7 +74,7 @@ def body_pieces(
                 is_no_op=has_text and entry.content is None,
                 commit=commitment(index, body.known),
                 is_in_memory=index > body.durable,
-                serial=serial_text(entry, body.naming) if "sessions" in details else "",
+                serial=serial_text(entry, body.naming, is_numbered="sessions" in details),
                 is_skipped=index in body.skipped,
                 is_configuration=entry.configuration is not None,
                 is_harmed=index in marks.harmed,

@@ -38,7 +38,7 @@ _HIDDEN = TileLook(0, has_term=False, commit="hidden")
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
-    _HIDDEN: ("commits are hidden for now", "commits hidden"),
+    _HIDDEN: ("hidden: who knows of a commit", "knowledge hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }

@@ -199,9 +199,7 @@ def _follower_words(state: StageState, leader: Server) -> Iterator[str]:
         joining = state.setting.around.cluster.configuration_of(leader).joining
         behind = [server for server in joining if role.match_index.get(server, 0) < change.until]
         if names := _names(state, behind):
-            yield NotePart(
-                f"waits for {names} to catch up to #{change.until}", f"waits for {names}"
-            )
+            yield NotePart(f"waits for {names} to confirm #{change.until}", f"waits for {names}")
     if names := _names(state, [server for server, window in role.flow.items() if window.transfer]):
         yield NotePart(f"sending its snapshot to {names}", f"snapshot to {names}")
 

@@ -38,8 +38,8 @@ class Island(msgspec.Struct, frozen=True, gc=False):
         if self.can_commit is None:
             return ()
         if self.is_provisional:
-            able = "commits" if self.has_leader else "can elect"
-            return f"{able if self.can_commit else 'no commit'} for now", "may commit"
+            able = "can still commit" if self.has_leader else "can still elect"
+            return able if self.can_commit else "no commit yet", "may commit"
         if not self.can_commit:
             return "cannot commit", "no commit"
         return ("can commit", "commits") if self.has_leader else ("can elect a leader", "can elect")

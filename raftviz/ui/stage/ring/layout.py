@@ -16,11 +16,13 @@ from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.ring.layout_types import (
+    BADGE_LINE,
     SMALLEST_FONT,
     IslandArea,
     Position,
     Ring,
     RingLayout,
+    even_lines,
     line_height,
     rim_room,
 )
@@ -67,15 +69,15 @@ def layout(
 ) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
-    A ``harmed`` client is wider than the others. A long ``badge`` gets two lines.
+    A ``harmed`` client is wider than the others. A long ``badge`` gets several lines.
     The ``departed`` clients take no room.
     """
     width, height = max(120.0, size[0]), max(100.0, size[1])
     side = min(width / 1.15, height)
     least = _FONT * text_scale if text_scale > 1 else max(SMALLEST_FONT, min(_FONT, side / 29))
     font = round(max(least, (0.6 + 0.4 * text_scale) * side / 36))
-    wraps = text_width(badge, font) + 2.9 * font > width - 2 * _MARGIN and height > 30 * font
-    low = (3.2 if wraps else 1.9) * font * bool(badge)
+    lines = _badge_lines(badge, width - 2 * _MARGIN - 2.9 * font, font) if height > 30 * font else 1
+    low = (0.6 + BADGE_LINE * lines) * font * bool(badge)
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
     row = Box(_MARGIN, _MARGIN, footer.w, min(2 * line_height(font) + 4, 0.12 * height))
     # The messages of clients need a lane to the uppermost server.
@@ -102,6 +104,14 @@ def layout(
     )
     plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
     return _with_islands(plan, [*_cells(groups, room, font)]) if groups else plan
+
+
+def _badge_lines(text: str, width: float, font: float) -> int:
+    """Return the number of lines that the whole text needs. If four are too few, a shorter text gets two."""
+    for count in range(1, 5):
+        if all(text_width(line, font) <= width for line in even_lines(text, count)):
+            return count
+    return 2
 
 
 def _pills(

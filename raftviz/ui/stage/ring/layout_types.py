@@ -1,6 +1,8 @@
 """The types that describe a layout of the cluster diagram."""
 
+from functools import lru_cache
 from math import hypot
+from textwrap import wrap
 from typing import NamedTuple
 
 import attrs
@@ -13,6 +15,18 @@ SMALLEST_FONT = 12
 
 CROWNED_RADIUS = 2.0
 """From this radius on, in text sizes, a disc has room for a crown, a name and a term."""
+
+
+BADGE_LINE = 1.3
+"""The height of a line in the badge of bugs, as a multiple of the text size."""
+
+
+@lru_cache(maxsize=64)
+def even_lines(text: str, most: int) -> tuple[str, ...]:
+    """Break a text between its words into at most this number of lines of similar length."""
+    widths = range(max(1, len(text) // most), len(text))
+    tries = (wrap(text, wide, break_long_words=False, break_on_hyphens=False) for wide in widths)
+    return next((tuple(lines) for lines in tries if len(lines) <= most), (text,))
 
 
 def small_font(font: float) -> float:

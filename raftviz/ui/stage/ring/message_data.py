@@ -204,6 +204,17 @@ class LossSign(NamedTuple):
     place: float
     about: str = ""
 
+    def clear_of(self, tokens: Sequence[MessageSign]) -> "LossSign":
+        """Return the cross at the nearest place where it touches no token. At a barrier, it stays."""
+        if self.lane.uncut:
+            return self
+        taken = [token.box.grown(2 * self.lane.size, 2 * self.lane.size) for token in tokens]
+        places = sorted((at / 20 for at in range(2, 18)), key=lambda at: abs(at - self.place))
+        for place in (self.place, *places):
+            if not any(box.contains(*self.lane.lane.at(place)) for box in taken):
+                return self._replace(place=place)
+        return self
+
 
 class FieldsSign(NamedTuple):
     """The deciding fields of a message. A line joins their box to the center of its ``token``."""

@@ -93,7 +93,7 @@ class RingScene:
             self._still,
             servers=tuple(self._servers(frame, offsets, _TIMER_STEPS * reduced_motion)),
             lanes=self._lanes,
-            loss=self._loss,
+            loss=self._loss.clear_of(tokens) if self._loss and frame.is_still else self._loss,
             fields=fields,
             dots=dots,
             tokens=tokens,

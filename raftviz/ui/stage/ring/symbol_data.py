@@ -17,7 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Island
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.layout_types import CROWNED_RADIUS, IslandArea
+from raftviz.ui.stage.ring.layout_types import BADGE_LINE, CROWNED_RADIUS, IslandArea, even_lines
 
 
 class Sign:
@@ -188,6 +188,5 @@ class RulesMark:
 
     @property
     def lines(self) -> tuple[str, ...]:
-        """The text, in two lines if the box is high enough."""
-        at = self.words.find(" ", len(self.words) // 2 - 3) if self.box.h > 2.5 * self.size else -1
-        return (self.words[:at], self.words[at + 1 :]) if at > 0 else (self.words,)
+        """The text, in as many lines as the box has room for."""
+        return even_lines(self.words, max(1, int(self.box.h / (BADGE_LINE * self.size))))

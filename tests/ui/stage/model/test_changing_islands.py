@@ -29,7 +29,7 @@ def test_followers_cannot_commit_with_voters_that_their_leader_is_replacing():
 def test_a_leader_that_is_about_to_need_unreachable_voters_commits_only_for_now():
     world = led_by(1, 5, members=3)
     do(world, "members S2 S5", "partition S1 S3 S5 | S2 S4")
-    assert island_of(world, 1).verdicts[0] == "commits for now"
+    assert island_of(world, 1).verdicts[0] == "can still commit"
 
 
 def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
@@ -39,4 +39,4 @@ def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
     do(world, "partition S1 S4 S5 | S2 S3")
     before = island_of(world, 1).verdicts[0]
     run(world, 10)
-    assert (before, island_of(world, 1).verdicts[0]) == ("no commit for now", "can commit")
+    assert (before, island_of(world, 1).verdicts[0]) == ("no commit yet", "can commit")

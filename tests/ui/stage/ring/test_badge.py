@@ -1,6 +1,7 @@
 """The badge that names the changed rules."""
 
 from raftviz.core.explain.bug_text import badge_words
+from raftviz.raft.variants import VARIANTS
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.signs import rules_mark
 
@@ -9,3 +10,10 @@ def test_a_title_that_is_wider_than_the_ring_gets_two_lines():
     texts = badge_words(("vote_never_saved",), are_named=True)
     mark = rules_mark(layout((400, 520), (1, 2, 3), badge=texts[0]), texts)
     assert (len(mark.lines), " ".join(mark.lines)) == (2, texts[0])
+
+
+def test_the_longest_title_is_whole_in_a_narrow_ring():
+    longest = max(VARIANTS, key=lambda name: len(VARIANTS[name].title))
+    texts = badge_words((longest,), are_named=True)
+    mark = rules_mark(layout((290, 520), (1, 2, 3), badge=texts[0]), texts)
+    assert " ".join(mark.lines).endswith(VARIANTS[longest].title)

@@ -7,6 +7,7 @@ from random import Random
 import attrs
 import pytest
 
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.ring.scene import RingScene
 from tests.core.sim.worlds import do, played
@@ -119,3 +120,18 @@ def test_a_message_keeps_its_form_from_start_to_end():
     for moment in every_moment(contested(5)):
         for sign in scene.picture(frame_at(moment), RING).messages:
             assert faces.setdefault(sign.id, sign.face) == sign.face
+
+
+def test_the_cross_of_a_lost_message_keeps_clear_of_a_token_on_its_lane():
+    votes = "cluster 3 seed=1\ntimeout S1\ntimeout S1\nrun 5ms\ndrop RequestVote S1 -> S2"
+    seen, crosses = played(votes).world, 0
+    for moment in every_moment(seen):
+        picture = RingScene().picture(frame_at(moment, subject=subject_of(moment)), RING)
+        if loss := picture.loss:
+            crosses += 1
+            for token in picture.tokens:
+                if token.lane == loss.lane.lane:
+                    moved = loss._replace(place=token.place).clear_of([token])
+                    assert not token.box.contains(*token.lane.at(moved.place))
+            assert loss == loss.clear_of(picture.tokens)
+    assert crosses
