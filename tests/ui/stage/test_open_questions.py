@@ -87,7 +87,12 @@ where: value(it, "x") == "1"
 ```
 """
 
-HIDDEN_KEY = {"hidden: who knows of a commit", "knowledge hidden"}
+HIDDEN_KEY = {
+    "commits are hidden for now",
+    "commits hidden",
+    "hidden: who knows of a commit",
+    "knowledge hidden",
+}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(

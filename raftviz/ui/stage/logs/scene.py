@@ -38,10 +38,18 @@ _HIDDEN = TileLook(0, has_term=False, commit="hidden")
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
-    _HIDDEN: ("hidden: who knows of a commit", "knowledge hidden"),
+    _HIDDEN: ("commits are hidden for now", "commits hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
+
+_KEY_WORDS_WITH_BRACKET: dict[Look, tuple[str, ...]] = {
+    **_KEY_WORDS,
+    _HIDDEN: ("hidden: who knows of a commit", "knowledge hidden"),
+}
+
+_KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
+"""Groups of symbols, each symbol with its wordings."""
 
 _KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
 
@@ -102,7 +110,7 @@ def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
     return sorted(pieces, key=lambda piece: type(piece.look) in (PointerLook, SkippedLook))
 
 
-def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...]:
+def _key_symbols(table: LogsTable, grid: LogGrid) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
     groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
@@ -113,10 +121,11 @@ def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...
         groups.append((_HIDDEN,))
     if grid.room.has_ring and table.has_commands and "roles" in table.details and not table.you:
         groups.append((HeartbeatLook(),))
-    return tuple(groups)
+    words = _KEY_WORDS_WITH_BRACKET if "commits" in table.details else _KEY_WORDS
+    return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
 
 
-def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> Iterator[Piece]:
+def _key(grid: LogGrid, groups: _KeyGroups, faults: str) -> Iterator[Piece]:
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
     left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
@@ -127,7 +136,7 @@ def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> It
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
         left = line.x + wide
     for count, wording in product(range(len(groups), 0, -1), (0, -1)):
-        key = {look: _KEY_WORDS[look][wording] for group in groups[:count] for look in group}
+        key = {look: texts[wording] for group in groups[:count] for look, texts in group}
         widths = [round(text_width(text, size) + 2 * size) for text in key.values()]
         if (x := line.x + line.w - sum(widths)) >= left:
             for (look, text), wide in zip(key.items(), widths, strict=True):

@@ -375,10 +375,11 @@ def test_a_student_who_has_decided_still_sees_the_own_commits():
     assert [row.body.known for row in after_a_decision().table.rows] == [1, None, None, None, None]
 
 
-def test_the_key_is_omitted_while_a_row_hides_its_commits():
+def test_the_key_says_only_that_knowledge_is_hidden_beside_the_bracket():
     offers = after_a_decision()
     looks = [piece.look for piece in logs_pieces(offers.table, offers.grid)]
-    assert not [look for look in looks if isinstance(look, TextLook) and "know" in look.text]
+    texts = [look.text for look in looks if isinstance(look, TextLook) and "know" in look.text]
+    assert texts == ["hidden: who knows of a commit"]
 
 
 def test_the_plus_does_not_cover_a_missing_entry():
