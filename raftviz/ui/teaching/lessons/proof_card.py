@@ -14,18 +14,19 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 
 
 class NewProofCard(StepCard):
-    """The lines that the current step has added. The page keeps them in view."""
+    """The newest lines of the proof in a finished step. The page keeps them in view."""
 
 
 def proof_cards(
     run: LessonRun, lessons: LessonController, theme: Theme, scale: float
 ) -> Iterator[StepCard]:
-    """Yield a card for the lines of earlier steps, and one for those of the current step."""
+    """Yield cards for the earlier and the newest lines. Those of the current step stand out."""
     earlier = [line for step in run.lesson.steps[: run.number] for line in step.all(ProofLine)]
     won = run.current.step.all(ProofLine) if run.current.is_done else []
+    newest = [earlier.pop()] if run.current.is_done and earlier and not won else won
     for lines, first, kind, tone in (
         (earlier, 1, StepCard, ""),
-        (won, len(earlier) + 1, NewProofCard, "accent"),
+        (newest, len(earlier) + 1, NewProofCard, "accent" if won else ""),
     ):
         if not lines:
             continue

@@ -41,8 +41,9 @@ def test_next_shows_the_proof_that_a_side_trip_has_hidden(opened):
     assert any(card.isVisible() for card in student.place.findChildren(NewProofCard))
 
 
-def test_the_newest_line_of_a_long_proof_is_in_view(opened):
-    student = opened(f"# A\n\nText.\n{PROOF * 50}\n# B\n\nText.\n{PROOF}", BOARD)
+@pytest.mark.parametrize("added", [PROOF, ""], ids=["new", "earlier"])
+def test_the_newest_line_of_a_long_proof_is_in_view(opened, added):
+    student = opened(f"# A\n\nText.\n{PROOF * 50}\n# B\n\nText.\n{added}", BOARD)
     student.go_on()
     QApplication.processEvents()
     assert not student.place.findChildren(NewProofCard)[-1].visibleRegion().isEmpty()
