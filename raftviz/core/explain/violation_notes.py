@@ -15,7 +15,7 @@ NOTES = {
     properties.DURABLE_COMMITS: "lost {entry}",
     properties.ORDERING: "log and state disagree at {entry}",
     properties.CORRECT_MATCH_INDEX: "copies of {entry} are miscounted",
-    properties.CORRECT_SNAPSHOTS: "has a wrong snapshot",
+    properties.CORRECT_SNAPSHOTS: "stored a wrong snapshot",
     properties.MONOTONIC_TERM: "went back to an older term",
     properties.MONOTONIC_COMMIT_INDEX: "took back a commit",
     properties.VOTE_ONCE: "did not keep its vote",

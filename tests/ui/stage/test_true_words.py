@@ -9,7 +9,7 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
-from tests.ui.stage.logs.tables import moments, now, table_at
+from tests.ui.stage.logs.tables import moments, now, pieces, table_at
 
 LED = "timeout S1; run 100ms"
 JOINT = f"cluster 5 members=3; {LED}; members S1 S2 S3 S4 S5; until joint_consensus"
@@ -89,3 +89,19 @@ def test_a_leader_counts_what_new_servers_have_confirmed_and_not_what_they_have(
     decisions = filter(None, map(decision_at, moments(after(JOINT))))
     steps = [step for it in decisions for step in it.steps if step.rule == "has_caught_up"]
     assert steps[0].phrase.text == "new servers confirmed up to #0, need #2"
+
+
+def test_a_compacted_entry_is_only_covered_by_a_snapshot():
+    found = rows(f"cluster 2; {LED}; compact S1; run 10ms", PickedEntry(1, 1, 1))
+    assert found["stored on"] == "S2; covered by a snapshot on S1"
+    assert found["on S1's disk"] == "only covered by a snapshot"
+
+
+def test_the_bracket_names_a_compacted_entry_that_has_a_rival():
+    world = after(
+        "cluster 3 no_op=off; whiteboard on; elect S1 with S2 S3; request x=1 to S1; "
+        "request x=3 to S1; elect S2 with S3; request x=2 to S2; copy S2 -> S3; copy S2 -> S3; "
+        "compact S2; compact S3"
+    )
+    texts = [getattr(piece.look, "text", "") for piece in pieces(now(world))]
+    assert any(text.startswith(("committed,", "committed #")) for text in texts)

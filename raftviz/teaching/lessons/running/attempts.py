@@ -14,6 +14,7 @@ ACT_NOW = "The clock has paused, so that you can act before the cluster goes on.
 YOUR_TURN = "The clock waits for your next action."
 STILL_OPEN = "The task is still open. Go on, or try again."
 GO_ON = "The task is still open."
+NEXT_MOVE = "Make your next move."
 PLAY_OR_ACT = "The clock has paused. You can play, act, or try again."
 
 _MOST_LINES = 2
@@ -41,7 +42,7 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     actions = run.look_ahead.actions(step.position, at)
     if not (actions or dead_end):
         return None
-    retry = dead_end or run.look_ahead.ways_back(step, at)[0]
+    retry: DeadEnd | None = dead_end or run.look_ahead.ways_back(step, at)[0]
     if actions and (result := StepTrial(session, at, step).result):
         return AttemptFeedback(result.sentence, retry)
     happened = _history_since(session, max(actions, default=step.position.count))
@@ -54,6 +55,9 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
         advice = STILL_OPEN if session.is_on_whiteboard else PLAY_OR_ACT
     elif not (actions and run.look_ahead.follows_solution(step, at)):
         advice = ACT_NOW if outlook.is_urgent else STILL_OPEN
+        if session.is_on_whiteboard and not (dead_end or session.history.own_rules):
+            # A way is known, or the search for one is still running.
+            advice, retry = NEXT_MOVE, None
     elif dead_end:
         return AttemptFeedback(f"{happened} {GO_ON}".strip())
     else:

@@ -207,7 +207,9 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
                 f"{moment.naming.name(command.client)}, serial number {command.serial}",
             )
         )
-    durable = value_or_unknown(host, "durable", _yes(_is_on_disk(host, entry)))
+    is_compacted = index <= host.disk.durable.log.snapshot_index
+    on_disk = "only covered by a snapshot" if is_compacted else _yes(_is_on_disk(host, entry))
+    durable = value_or_unknown(host, "durable", on_disk)
     rows += [
         SelectionRow(f"on {moment.naming.name(host.id)}'s disk", durable),
         SelectionRow(
@@ -231,19 +233,22 @@ def _is_on_disk(host: Host, entry: Entry) -> bool:
 
 
 def _holders_words(moment: Moment, entry: Entry) -> str:
-    """Return the servers that have an entry, and those of them that have it only in memory."""
+    """Return the servers that have an entry, those that have not saved it, and those that have compacted it."""
     hosts, names = moment.state.hosts, moment.naming.names
     if any(host.unknown & {"log", "entries"} for host in hosts.values()):
         return UNKNOWN
-    holders = holders_group(moment, entry).servers
+    servers = sorted(holders_group(moment, entry).servers)
+    covered = [it for it in servers if entry.index <= hosts[it].server.log.snapshot_index]
+    holders = [it for it in servers if it not in covered]
     unsaved = [
         server
-        for server in sorted(holders)
+        for server in holders
         if "durable" not in hosts[server].unknown and not _is_on_disk(hosts[server], entry)
     ]
+    words = names(holders) if holders else "no server"
     if unsaved and moment.secrecy.shows_saving:
-        return f"{names(holders)} (unsaved on {names(unsaved)})"
-    return names(holders)
+        words += f" (unsaved on {names(unsaved)})"
+    return f"{words}; covered by a snapshot on {names(covered)}" if covered else words
 
 
 def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) -> str:

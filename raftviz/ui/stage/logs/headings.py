@@ -78,7 +78,8 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
 
 def _disputed(table: LogsTable, grid: LogGrid) -> tuple[str, ...]:
     """Return wordings, the longest first, for the first committed entry in whose place a row has another."""
-    if not table.commit.index or not (table.extent.conflicts or table.harm):
+    extent = table.extent
+    if not table.commit.index or not (extent.conflicts or extent.has_snapshot or table.harm):
         return ()
     for entry in table.commit.entries_at(grid.indexes):
         rivals = [row.body.log for row in table.rows if has_rival(row.body.log, entry)]

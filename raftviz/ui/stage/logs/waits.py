@@ -201,7 +201,7 @@ def _follower_words(state: StageState, leader: Server) -> Iterator[str]:
         if names := _names(state, behind):
             yield NotePart(f"waits for {names} to confirm #{change.until}", f"waits for {names}")
     if names := _names(state, [server for server, window in role.flow.items() if window.transfer]):
-        yield NotePart(f"sending its snapshot to {names}", f"snapshot to {names}")
+        yield NotePart(f"waits for {names} to confirm the snapshot", f"waits for {names}")
 
 
 def _with_need(

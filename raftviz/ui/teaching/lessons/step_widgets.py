@@ -42,7 +42,7 @@ from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 
-RETURNED = "The story continues from the lesson's own solution."
+RETURNED = "The cluster was reset for this part, so it can differ from how you left it."
 
 
 class StepWidgets:

@@ -76,8 +76,14 @@ def test_a_part_of_a_right_move_gets_no_comment():
     assert attempt(LOSE, Elect(2, (3,)), BOARD)[1] is None
 
 
-def test_another_move_can_be_tried_again():
-    assert attempt(LOSE, Crash(5), BOARD)[1].retry
+def test_a_move_that_leaves_a_way_is_no_failed_attempt():
+    assert attempt(LOSE, Crash(5), BOARD)[1] == AttemptFeedback("S5 crashed. Make your next move.")
+
+
+def test_another_move_can_be_tried_again_if_no_way_is_found(monkeypatch):
+    monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
+    text = LOSE.replace("any_leader and", "S2.last_log_index == 3 and")
+    assert attempt(text, Crash(5), BOARD)[1].retry
 
 
 def test_a_move_gets_its_words_before_the_search_has_ended():

@@ -54,7 +54,7 @@ NOTES = {
     f"{JOINS}; crash S5; run 100ms": "waits for S5 to confirm #2",
     f"cluster 3; {LED}; transfer S2": "leadership transfer: waits for S2 to start an election",
     f"cluster 3; crash S3; {LED}; compact S1; restart S3; until in_flight(InstallSnapshot) > 0; run 5ms": (
-        "sending its snapshot to S3"
+        "waits for S3 to confirm the snapshot"
     ),
 }
 
