@@ -238,7 +238,7 @@ def _holders_words(moment: Moment, entry: Entry) -> str:
     if any(host.unknown & {"log", "entries"} for host in hosts.values()):
         return UNKNOWN
     servers = sorted(holders_group(moment, entry).servers)
-    covered = [it for it in servers if entry.index <= hosts[it].server.log.snapshot_index]
+    covered = [it for it in servers if entry.index <= shown_log(hosts[it]).snapshot_index]
     holders = [it for it in servers if it not in covered]
     unsaved = [
         server
