@@ -10,6 +10,8 @@ from raftviz.compat.rounds.drawing import round_of_test
 from raftviz.core.explain.harm import NO_HARM
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.rounds import round_step
+from raftviz.teaching.rounds.situation import CLUSTER
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, still_window
 from tests.course import shipped_lessons
@@ -46,8 +48,14 @@ def test_each_resting_picture_of_a_round_shows_its_point(first):
     check(seen for number in range(first, first + 100) for seen in pictures_of_round(number))
 
 
+def as_stored_test(drawn):
+    """Unlike Practice, a stored test keeps its commands, and has no passengers."""
+    cluster = f"servers: {drawn.servers}\nseed: {drawn.seed}\ncluster: {CLUSTER}"
+    return f'---\ntitle: Test\n{cluster}\nstart: |\n  bookmark "start"\n---\n\n{round_step(drawn)}'
+
+
 def pictures_on_the_ring(number):
-    return pictures_of_round(number, partial(round_of_test, 1))
+    return pictures_of_round(number, partial(round_of_test, 1), as_stored_test)
 
 
 def test_each_resting_picture_of_a_round_in_a_stored_test_shows_its_point():
