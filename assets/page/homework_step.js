@@ -215,7 +215,7 @@ class StepView {
     const { why, belief } = (question.kind === "choose" && this.choiceIn(part)) || {};
     const judged = () => {
       if (right === undefined) return element("p.judged", "None of the answers is correct in this run.");
-      return answer === right ? element("p.judged.good", element("b", "Correct.")) : element("p.judged.broken", element("b", `Correct answer: ${question.rightWords}.`));
+      return answer === right ? element("p.judged.good", element("b", "\u2713 Correct.")) : element("p.judged.broken", element("b", `Correct answer: ${question.rightWords}.`));
     };
     return [this.givenAnswer(question, answer), why && prose(why), judged(), right !== undefined && prose(question.because), belief && element("p", belief.text)];
   }

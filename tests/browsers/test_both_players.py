@@ -21,7 +21,7 @@ from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.decide_card import DecidedCard, NextMessageCard
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.question_card import RIGHT, PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
 from tests.browsers.sample_lessons import NUMBER
@@ -93,8 +93,10 @@ def verdict_of(card: PredictCard | VerdictCard) -> str:
     """Return the sentence that says whether the answer is correct."""
     if isinstance(card, VerdictCard):
         return card.title.text()
+    if any(label.text() == RIGHT for label in card.findChildren(QLabel)):
+        return RIGHT
     text = QTextDocumentFragment.fromHtml(card.verdict.text()).toPlainText()
-    return re.search(r"Correct(?: answer: .*?)?\.(?=\s|$)", text)[0]
+    return re.search(r"Correct answer: .*?\.(?=\s|$)", text)[0]
 
 
 def explanation_of(card: DecidedCard) -> str:
