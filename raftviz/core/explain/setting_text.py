@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.core.explain.bug_text import title_of
-from raftviz.core.sim.history import History, Moment
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import LinkQuality, Network
 from raftviz.core.sim.server_settings import (
     SettingDifference,
@@ -32,37 +32,26 @@ def quality_of_server(settings: Settings, network: Network, server: int) -> Link
     )
 
 
-def shown_differences(
-    history: History, network: Network, server: int
-) -> tuple[SettingDifference, ...]:
+def differences_at(moment: Moment, server: int) -> tuple[SettingDifference, ...]:
     """Return how a server and its links differ from the others, without the bugs that a lesson hides."""
-    settings = history.settings
-    found = differences(settings, network, server)
+    history, network = moment.history, moment.network
+    found = differences(history.settings, network, server)
     if history.is_bug_hunt or history.hidden_variants:
         found = tuple(difference for difference in found if not difference.is_bug)
     found = tuple(
         _with_title(difference) if difference.is_bug else difference for difference in found
     )
-    return (*found, *_link_differences(settings, network, server)) if network.links else found
+    return (*found, *_link_differences(moment, server)) if network.links else found
 
 
 def _with_title(bug: SettingDifference) -> SettingDifference:
     return attrs.evolve(bug, words=bug.words.replace(bug.setting, title_of(bug.setting)))
 
 
-def differences_at(moment: Moment, server: int) -> tuple[SettingDifference, ...]:
-    """Return the ``shown_differences`` of a server at a moment."""
-    return shown_differences(moment.history, moment.network, server)
-
-
 def badges_at(moment: Moment) -> dict[int, tuple[str, ...]]:
     """Return for each server a few words about each of its differences."""
-    history = moment.history
-    network = moment.network
     return {
-        server: tuple(
-            difference.badge for difference in shown_differences(history, network, server)
-        )
+        server: tuple(difference.badge for difference in differences_at(moment, server))
         for server in moment.servers
     }
 
@@ -73,7 +62,7 @@ def setting_rows(moment: Moment, server: int) -> Iterator[tuple[str, str]]:
     network = moment.network
     differing = {
         difference.setting: difference.words if difference.is_bug else difference.badge
-        for difference in shown_differences(history, network, server)
+        for difference in differences_at(moment, server)
     }
     own = settings_of(history.settings, network, server)
     for setting, title, text in (
@@ -91,10 +80,9 @@ def setting_rows(moment: Moment, server: int) -> Iterator[tuple[str, str]]:
         yield "other differences", "\n".join(differing.values())
 
 
-def _link_differences(
-    settings: Settings, network: Network, server: int
-) -> Iterator[SettingDifference]:
-    own, usual = quality_of_server(settings, network, server), network.quality
+def _link_differences(moment: Moment, server: int) -> Iterator[SettingDifference]:
+    network = moment.network
+    own, usual = quality_of_server(moment.grown_settings, network, server), network.quality
     if own.latency_us != usual.latency_us:
         mine, other = map(span_words, (own.latency_us, usual.latency_us))
         words = f"its links have a latency of {mine} instead of {other}"

@@ -683,6 +683,11 @@ class Moment:
         return self.history.servers_at(self.branch, self.count)
 
     @property
+    def grown_settings(self) -> Settings:
+        """The initial settings, with the number of servers at this moment."""
+        return self.history.settings.grown_to(len(self.servers))
+
+    @property
     def naming(self) -> Naming:
         """The names of the servers and clients on the screen."""
         return self.history.naming_in(self.branch)

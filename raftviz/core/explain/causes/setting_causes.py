@@ -6,7 +6,7 @@ from itertools import islice
 from raftviz.core.explain.causes.cause_lookup import Cause
 from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.explain.decision_replay import replay_decision
-from raftviz.core.explain.setting_text import shown_differences
+from raftviz.core.explain.setting_text import differences_at
 from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Wrote
 from raftviz.core.sim.history import Moment, Record
@@ -44,8 +44,7 @@ def setting_causes(past: EventFacts, number: int) -> list[Cause]:
     """Return the differences of single servers that influenced an event, with the actions that made them."""
     history, found = past.history, {}
     for server, settings, event in _suspects(past, number):
-        network = history.network_at(past.branch, event)
-        for difference in shown_differences(history, network, server) if server > 0 else ():
+        for difference in _differences_before(past, event, server) if server > 0 else ():
             if difference.setting in settings and (server, difference) not in found:
                 words = say(
                     "{server} differs: {words}",
@@ -130,12 +129,14 @@ def _effective_bugs(past: EventFacts, number: int) -> list[str]:
     return [name for name in moment.variants if variant_named(name).changed_rules & changed]
 
 
+def _differences_before(past: EventFacts, event: int, server: int) -> tuple[SettingDifference, ...]:
+    moment = Moment(past.history, past.branch, event, past.branch.time_at(max(0, event)))
+    return differences_at(moment, server)
+
+
 def _origin(past: EventFacts, server: int, difference: SettingDifference, before: int) -> int:
     """Return the action since which a server has a difference, or -1."""
-    history = past.history
     for event, _ in past.facts.backwards("network", before):
-        if difference not in shown_differences(
-            history, history.network_at(past.branch, event), server
-        ):
+        if difference not in _differences_before(past, event, server):
             return event
     return -1

@@ -119,7 +119,7 @@ def obstacle(session: Session, kind: type[acts.Action], rules: ChallengeRules | 
 
 
 def _values(moment: Moment, network: Network, scope: Scope) -> SettingValues:
-    settings, server, quality = moment.history.settings, scope_server(scope), network.quality
+    settings, server, quality = moment.grown_settings, scope_server(scope), network.quality
     if isinstance(scope, PickedLink):
         quality = network.quality_of(scope.source, scope.target)
     elif server:
@@ -152,7 +152,7 @@ def warning(moment: Moment, scope: Scope, planned: acts.Action | None = None) ->
     """Return a sentence if the timing is unsuitable for Raft (§5.6), now or after a ``planned`` action."""
     if moment.secrecy.hides_conclusions or moment.history.is_recording:
         return ""
-    settings, network = moment.history.settings, moment.network
+    settings, network = moment.grown_settings, moment.network
     if isinstance(planned, acts.SetLatency):
         network = with_quality(
             moment.state, planned.link, planned.server, latency_us=planned.latency_us
