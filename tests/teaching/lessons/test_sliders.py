@@ -7,6 +7,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import check_lesson, check_plan
 from raftviz.teaching.lessons.authoring.slider_checks import MET_AT_START
 from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence
 from raftviz.teaching.lessons.progress.evidence_replay import replay
@@ -17,6 +18,7 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.slide_text import slide_text
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
+from raftviz.tools.experiments import stories
 from tests.teaching.lessons.slider_lessons import GOAL, LINE, STORY, lesson_text, plan_text
 
 CRASH = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
@@ -107,3 +109,12 @@ def test_a_slide_has_one_page_for_each_prepared_position(goal):
 def test_the_text_of_a_slide_stays_while_its_sliders_move():
     slide = slide_of(STORY)
     assert [slide_text(slide, stop).sentence for stop in slide.stops] == ["Be fast."] * 3
+
+
+@pytest.mark.usefixtures("shipped")
+def test_points_in_shipped_lessons_depend_on_no_ready_story(monkeypatch):
+    """An assignment contains only the lesson, and a later release can change a ready story."""
+    monkeypatch.setattr(stories, "shipped_stories", dict)
+    for summary in shipped_summaries():
+        if "{sliders}" in (text := summary.path.read_text(encoding="utf-8")):
+            assert any(step.story for step in read_lesson(text, summary.name).steps)
