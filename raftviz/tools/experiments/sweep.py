@@ -63,7 +63,7 @@ class StoryResult:
         """The main result, as a ``CurvePoint`` counts it."""
         story, key = self.story, self.story.measures[0]
         value = self.numbers.values[key]
-        if value is None:
+        if value is None or (self.has_stopped and not MEASURES[key].noun):
             value = (story.end_us or self.end_us) - story.start_us
         return value if MEASURES[key].noun else in_ms(value)
 

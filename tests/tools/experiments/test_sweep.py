@@ -118,3 +118,8 @@ def test_headline_says_that_no_leader_lasted() -> None:
 def test_timeouts_of_several_candidates_name_their_terms() -> None:
     numbers = run_story(shipped_story("split-votes"), (0,)).numbers
     assert numbers.sentence("timeouts").startswith("In 12 terms, candidates timed out 48 times")
+
+
+def test_curve_counts_a_run_with_too_many_events_with_the_whole_time() -> None:
+    story = read_story(START + "loss 100%\nshow 0..100s\nmeasure leaderless")
+    assert result_of(running_story(story, story.start, most=200)).curve_value == 100_000
