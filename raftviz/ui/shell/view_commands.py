@@ -301,7 +301,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         PanelId.PLOTS, "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
     WindowCommand.for_panel(
-        PanelId.TRY_A_SETTING, "View", ("F7",),
+        PanelId.TRY_A_SETTING, "View", (),
         "Drag a slider, and see what changes with pipelining, batching, latency, PreVote or a slow disk.",
         formerly=("What if?",),
     ),

@@ -24,7 +24,7 @@ def person(shared_window):
 
 
 def open_page(person):
-    person.press("F7")
+    person.choose("try-a-setting")
     QApplication.processEvents()
     return person.window.panels[PAGE].view
 
