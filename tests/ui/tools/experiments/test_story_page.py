@@ -24,7 +24,7 @@ def person(shared_window):
 
 
 def open_page(person):
-    person.choose("try-a-setting")
+    person.window.command_actions["try-a-setting"].trigger()
     QApplication.processEvents()
     return person.window.panels[PAGE].view
 
