@@ -1,6 +1,7 @@
 """Begins and ends the detours from a slide, and finds out who can win and what is safe in them."""
 
 from collections.abc import Callable, Generator
+from functools import partial
 from typing import Literal
 
 import attrs
@@ -10,6 +11,7 @@ from raftviz.core.analysis.answers import PositionAnswers, possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.explain.answer_text import election_outlook, safety_outlook
 from raftviz.core.session.detour import Detour
+from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.moves import whiteboard_obstacle
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.history import Moment
@@ -19,6 +21,9 @@ from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.classes.hall_endings import HallEndings
+from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
 
 BACK = "Back to the slide"
 SIMULATED = "Simulated servers continue the recording, without its messages in flight."
@@ -50,7 +55,7 @@ class Detours(QObject):
     choice_wanted = Signal(int)
     """Emitted with the server for which the teacher wants to choose an action, or with 0 for any server."""
     refused = Signal(str)
-    """Emitted with the ``obstacle`` when the teacher tries to begin a detour."""
+    """Emitted with a sentence that says why a question cannot be answered here."""
 
     def __init__(
         self, context: AppContext, is_presented: Callable[[], bool], parent: QObject
@@ -60,20 +65,42 @@ class Detours(QObject):
         self.is_presented = is_presented
         self._caption = ""
         """The caption of the slide during a detour."""
+        self._stage = context.get(Stage)
+        self._origin = self._controller.session
+        self._shown: Session | None = None
+        self._story: WhatIfStory | None = None
+        self._title = ""
+        self.endings: HallEndings | None = None
         self.revealed: frozenset[Topic] = frozenset()
         self.answers: PositionAnswers | None = None
         self._solved: object = None
         self._solver = BackgroundSteps(self, context.session.clock, self._fail, (NoPositionError,))
         self._controller.acting.connect(self._before_action)
         self._controller.acted.connect(self._end_selection)
-        self._controller.state_changed.connect(self._follow)
-        self._controller.playback_changed.connect(self._follow)
+        for signal in (self._controller.state_changed, self._controller.playback_changed):
+            signal.connect(self._follow)
+            signal.connect(self._follow_story)
+        self._controller.time_advanced.connect(self._follow_story)
 
     @property
-    def current(self) -> Detour | None:
-        """The detour that the window shows, or None."""
-        session = self._controller.session
-        return session if isinstance(session, Detour) else None
+    def current(self) -> Session | None:
+        """The detour or the story that the window shows, or None."""
+        return self._shown if self._shown is self._controller.session else None
+
+    @property
+    def story(self) -> WhatIfStory | None:
+        """The story that the window shows, or None."""
+        return self._story if self._story and self._story.run is self.current else None
+
+    @property
+    def origin(self) -> Session:
+        """The session to which the teacher returns. Without a detour, the window shows it."""
+        return self._origin if self.current else self._controller.session
+
+    @property
+    def title(self) -> str:
+        """The question that replaces the slide's title, or an empty text."""
+        return self._title if self.current else ""
 
     @property
     def obstacle(self) -> str:
@@ -85,36 +112,93 @@ class Detours(QObject):
     @property
     def position(self) -> Moment:
         """The position in which the next action happens."""
-        return (self.current or Detour(self._controller.session)).moment
+        session = self._controller.session
+        return (session if isinstance(session, Detour) else Detour(session)).moment
 
     def begin(self) -> None:
         """Continue in a copy of the displayed position, unless the window already shows one."""
         controller = self._controller
-        if self.current or self.obstacle:
+        if isinstance(controller.session, Detour) or self.obstacle:
             return
-        moment = controller.session.moment
-        detour, self._caption = Detour(controller.session), controller.caption
-        selected = controller.selected
-        detour.playback.speed = controller.session.playback.speed
-        self.leaving_slide.emit()
-        detour.origin = controller.session
-        controller.show_aside(detour)
-        controller.show_caption("")
+        moment, selected = controller.session.moment, controller.selected
+        self.show(Detour(controller.session), self.title)
         controller.select(selected)
-        self._modes.enter(Mode(BACK, lambda: self.current is detour, self.leave), has_hint=True)
+        if moment.history.is_recording:
+            controller.show_status(_recording_note(moment))
+
+    def show(self, session: Session, title: str, sentence: str = "") -> None:
+        """Show another session instead of the slide or the current detour. An action removes the sentence."""
+        controller = self._controller
+        session.playback.speed = controller.session.playback.speed
+        if not self.current:
+            self._caption = controller.caption
+            self.leaving_slide.emit()
+            self._origin = controller.session
+        self._shown, self._title, self.revealed, self._solved = session, title, frozenset(), None
+        self._solver.stop()
+        self.answers = None
+        controller.show_aside(session)
+        controller.show_caption(sentence)
+        self._modes.enter(Mode(BACK, lambda: self.current is session, self.leave), has_hint=True)
         self.begun.emit()
         self.changed.emit()
-        if detour.history.continues_recording:
-            controller.show_status(_recording_note(moment))
+
+    def tell(self, story: WhatIfStory, title: str) -> None:
+        """Play a story to its end. An action of the teacher continues its displayed position."""
+        self._story, story.run.spoilers.is_slide = story, True
+        story.run.rewind()
+        self.show(story.run, title, story.opening)
+        self._controller.play()
+
+    def _follow_story(self) -> None:
+        story = self.story
+        if story and story.caption != self._controller.caption:
+            self._controller.show_caption(story.caption)
+        endings = story.endings if story and story.run.is_over else None
+        if endings and not self.endings:
+            self.endings = HallEndings(self._stage, *endings)
+            self.endings.cover()
+        elif self.endings and not endings:
+            self.endings.hide()
+            self.endings.deleteLater()
+            self.endings = None
+
+    def step(self, *, back: bool = False) -> None:
+        """Go to the next or the previous scene of a story, or else to such a move."""
+        if story := self.story:
+            self._controller.travel(partial(story.step, back=back))
+        else:
+            self._controller.step_whole(back=back)
+
+    @property
+    def forward_text(self) -> str:
+        """What ``forward`` does now, or an empty text without a detour."""
+        if self.current is None:
+            return ""
+        if self.story and not self.story.run.is_over:
+            return "show the next move"
+        return "stop the playback" if self.current.playback.playing else "return to the slide"
+
+    def forward(self) -> bool:
+        """Advance a story, stop a playback, or else return. Return False if the window shows no detour."""
+        if self.current is None:
+            return False
+        if self.story and not self.story.run.is_over:
+            self.step()
+        elif self.current.playback.playing:
+            self.rest()
+        else:
+            self.leave()
+        return True
 
     def leave(self) -> bool:
         """Show the slide again. Return False if the window shows no detour."""
-        if (detour := self.current) is None:
+        if self.current is None:
             return False
-        if detour.origin is self._controller.own_session:
+        if self._origin is self._controller.own_session:
             self._controller.leave_aside()
         else:
-            self._controller.show_aside(detour.origin)
+            self._controller.show_aside(self._origin)
         self._controller.show_caption(self._caption)
         self.left.emit()
         self.changed.emit()
@@ -127,7 +211,7 @@ class Detours(QObject):
 
     def toggle_clock(self) -> None:
         """Let the time of the detour pass, or pause it."""
-        if not self._controller.session.playback.playing:
+        if not (self.story or self._controller.session.playback.playing):
             self.begin()
         self._controller.toggle()
 
@@ -148,8 +232,10 @@ class Detours(QObject):
         self._controller.pause()
 
     def _before_action(self) -> None:
-        if self.is_presented():
+        if self.is_presented() or self.current:
             self.begin()
+            if self.current and not self.revealed:
+                self._controller.show_caption("")
 
     def _end_selection(self) -> None:
         if self.current:

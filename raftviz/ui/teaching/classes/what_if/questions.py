@@ -1,0 +1,18 @@
+"""The usual questions of a class, with which *What if…* begins."""
+
+from collections.abc import Callable
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+
+QUESTIONS: tuple[Callable[[AppContext, SlideShow], WhatIfOffer | None], ...] = (
+    # lost message
+    #
+    # another rule
+    #
+    # number of servers
+    #
+    # other answer
+)
+"""Each function returns None if its question does not apply. Such questions come last, so the others keep their digits."""
