@@ -55,8 +55,14 @@ class StopView(Overlay):
     @guarded
     def _follow(self) -> None:
         session, detour = self._controller.session, self._show.detours.current
-        shown, origin = self._show.shown, detour.origin if detour else session
-        if shown is None or shown.session is not origin or shown.picture != "figure":
+        shown, origin = self._show.shown, self._show.detours.origin
+        is_other_run = bool(self._show.detours.title)
+        if (
+            shown is None
+            or shown.session is not origin
+            or shown.picture != "figure"
+            or is_other_run
+        ):
             self.hide()
             return
         stop = None if detour or session.playback.playing else shown.current_stop
