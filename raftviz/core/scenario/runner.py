@@ -237,7 +237,7 @@ class ScenarioRunner:
         network = self.world.network
         record = perform(self.world, act)
         if isinstance(act, acts.TimingAction):
-            settings = self.history.settings
+            settings = self.history.settings.grown_to(len(self.world.hosts))
             warning = heartbeat_warning(settings, self.world.network)
             if warning and not heartbeat_warning(settings, network):
                 self.warnings.append(
