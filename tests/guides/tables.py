@@ -12,8 +12,9 @@ import click
 
 from raftviz.cli.commands import main as command_line
 from raftviz.cli.scenario_language import LANGUAGE
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_for, panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.reference.rulebook import CHAPTERS
+from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
@@ -62,17 +63,6 @@ def commands(group: click.Group, path: str = "") -> Iterator[tuple[str, click.Co
             yield " ".join((f"{path}{name}", *words)), command
 
 
-def _ids_of_panels() -> dict[str, list[str]]:
-    """Return the ids that open each panel, by the panel's title."""
-    ids: dict[str, list[str]] = {}
-    for panel in PANEL_TITLES:
-        title = panel_title(panel_for(panel))
-        names = ids.setdefault(title, [code(title.lower().replace(" ", "-"))])
-        if code(panel) not in names:
-            names.append(code(panel))
-    return ids
-
-
 def table(name: str) -> str:
     """Return a table in Markdown."""
     rows: Iterable[tuple[str, ...]]
@@ -115,8 +105,8 @@ def table(name: str) -> str:
                 ],
             ),
             "Panels": (
-                "panel, ids",
-                [(title, ", ".join(ids)) for title, ids in _ids_of_panels().items()],
+                "panel, id",
+                [(title, code(keyword(title))) for title in map(panel_title, PanelId)],
             ),
             "Rules": (
                 "chapter, ids",

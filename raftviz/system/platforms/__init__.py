@@ -1,8 +1,8 @@
-"""Everything that differs between Linux, Windows and macOS.
+"""The code that differs between Linux, Windows and macOS.
 
-No other package asks which system it runs on. These modules import only the standard library, because
-``raftviz.bootstrap`` uses them before the dependencies are installed. The exception is psutil, which each
-function imports when it needs it. This also keeps psutil out of the start of the window.
+These modules import only the standard library, because ``raftviz.bootstrap`` uses them before the
+dependencies are installed. The exception is psutil, which each function imports when it needs it. This also
+keeps psutil out of the start of the window.
 """
 
 import sys
