@@ -48,10 +48,10 @@ ASSIGNMENT = f"""{graded_class.HEAD}\
 """
 
 FIRST_MOVES = """raft 1
-cluster 5 seed=1 no_op=off
+cluster 5 seed=1 machine=seats no_op=off
 whiteboard on
 elect S1 with S2 S3 S4 S5
-request x=A to S1
+request book Ann to S1
 copy S1 -> S2 S3
 """
 

@@ -142,7 +142,7 @@ class Answers(QWidget):
         self._shown = shown
         self.editor.setVisible(shows_position)
         self._tools.setVisible(shows_position)
-        self.marking.setText("Mark in the rows" if session.is_on_whiteboard else "Hide answers")
+        self.marking.setText("Mark on cards" if session.is_on_whiteboard else "Hide answers")
         self.back.setVisible(self._left is not None)
         self.loss.hide()
         self.commit.hide()
