@@ -1,11 +1,10 @@
-"""The animation of the README: a pointer operates the real window.
+"""The animations of the README: a pointer operates the real window.
 
 Each click is a mouse event for the widget below the pointer, and the window's clock advances by one frame
 for each picture. Only the pointer is painted afterwards, because a screenshot does not contain it.
 """
 
 from collections.abc import Callable, Iterator
-from pathlib import Path
 
 import numpy as np
 from PySide6.QtCore import QPoint, QPointF, Qt
@@ -103,9 +102,9 @@ class Recorder:
         self.frame(250)
         self.release(widget)
 
-    def drag_to(self, end: QPoint) -> None:
+    def drag_to(self, end: QPoint, frames: int = 22) -> None:
         widget = self.press()
-        for _ in self.glide(end, 22):
+        for _ in self.glide(end, frames):
             QTest.mouseMove(widget, widget.mapFrom(self.window, self.pointer))
         self.release(widget)
 
@@ -126,7 +125,7 @@ def vote_request(window: MainWindow) -> QPoint | None:
     return None
 
 
-def save_animation(window: MainWindow, file: Path) -> None:
+def first_steps(window: MainWindow) -> Recorder:
     """Crash the leader, drop a request for a vote, see the next leader win, and go back in time."""
     recorder, session = Recorder(window), Session.of_scenario(parse_scenario(START))
     window.resize(*SIZE)
@@ -164,4 +163,28 @@ def save_animation(window: MainWindow, file: Path) -> None:
     recorder.drag_to(slider.mapTo(window, on_slider(start_us)))
     recorder.frame(2_500)
     assert session.time_us < dropped_us
-    file.write_bytes(b"".join(recorder.encoder.encode()))
+    return recorder
+
+
+def pipelining(window: MainWindow) -> Recorder:
+    """Keep the run without pipelining for comparison, and drag the slider to its end."""
+    recorder = Recorder(window)
+    window.resize(*SIZE)
+    window.command_actions["try-a-setting"].trigger()
+    sheet = window.panels["try-a-setting"].view.sheet
+    slider = sheet.sliders.sliders[0]
+    recorder.frame(1_500)
+    recorder.move_to(sheet.view.keep_button)
+    recorder.click()
+    recorder.frame(700)
+
+    middle = slider.height() // 2
+    recorder.move_to(slider, QPoint(middle, middle))
+    recorder.drag_to(slider.mapTo(window, QPoint(slider.width() - middle, middle)), frames=70)
+    recorder.frame(3_000)
+    assert sheet.controller.result.positions[0] == slider.maximum()
+    return recorder
+
+
+ANIMATIONS = {"first-steps": first_steps, "pipelining": pipelining}
+"""The animations by the name of their file."""

@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.screenshot import dispose, image_of, still_window
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.help.guide_page import picture_file
-from tests.guides.animation import save_animation
+from tests.guides.animation import ANIMATIONS
 from tests.guides.scenes import SCENES, SIZE, wait_until
 from tests.guides.tables import GUIDES
 from tests.ui.screenshots.situations import quiet
@@ -61,12 +61,10 @@ def save_scene(name: str) -> None:
         picture.save(PICTURES / picture_file(name, theme), optimize=True)
 
 
-def save_first_steps() -> None:
+def save_animation(name: str) -> None:
     with new_window(LIGHT) as window:
-        save_animation(window, PICTURES / "first-steps.gif")
-
-
-ANIMATIONS = {"first-steps": save_first_steps}
+        encoder = ANIMATIONS[name](window).encoder
+    (PICTURES / f"{name}.gif").write_bytes(b"".join(encoder.encode()))
 
 
 def main() -> None:
@@ -78,7 +76,7 @@ def main() -> None:
     os.environ["QT_QPA_PLATFORM"] = f"offscreen:configfile={screens}"
     for name in parser.parse_args().only:
         if name in ANIMATIONS:
-            ANIMATIONS[name]()
+            save_animation(name)
         else:
             save_scene(name)
 

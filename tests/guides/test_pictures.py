@@ -5,7 +5,8 @@ import pytest
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help.guide_page import PICTURE_LINK, picture_file
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
-from tests.guides.pictures import ANIMATIONS, PICTURES
+from tests.guides.animation import ANIMATIONS
+from tests.guides.pictures import PICTURES
 from tests.guides.scenes import SCENES
 from tests.guides.tables import GUIDES
 
