@@ -20,6 +20,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 
 STOPS = "stops"
 _BOOKMARKS, _CURRENT, _REMOVE = "bookmarks", "current", "remove"
+_OTHER_ANSWER = "other-answer"
 
 
 @attrs.frozen
@@ -31,6 +32,8 @@ class StopChoices:
     removed: frozenset[str] = frozenset()
     is_current: bool = False
     """Whether the stops belong to the linked lesson as it is now, however it has changed."""
+    shows_other_answer: bool = False
+    """Whether the effects of a wrong answer follow the right answer, even if no votes were entered."""
 
     @property
     def names(self) -> set[str]:
@@ -50,7 +53,12 @@ class StopChoices:
         """The directive for the file, or None if the slide has its usual stops."""
         lines = [f"{name}: {' '.join(text.split())}" for name, text in self.sentences.items()]
         lines += [f"{name}: {_REMOVE}" for name in sorted(self.removed)]
-        rest = f"{_BOOKMARKS * self.only_bookmarks} {_CURRENT * self.is_current}".strip()
+        words = {
+            _BOOKMARKS: self.only_bookmarks,
+            _CURRENT: self.is_current,
+            _OTHER_ANSWER: self.shows_other_answer,
+        }
+        rest = " ".join(word for word, is_chosen in words.items() if is_chosen)
         return Directive(STOPS, rest, lines, 0) if lines or rest else None
 
 
@@ -64,14 +72,16 @@ def read_choices(directive: Directive | None) -> StopChoices:
     if directive is None:
         return StopChoices()
     words = without_edition(keyword(directive.rest)).split()
-    if {*words} - {_BOOKMARKS, _CURRENT}:
+    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER}:
         raise directive.error(
-            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, both or nothing"
+            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, “{_OTHER_ANSWER}”, several of them or nothing"
         )
     lines = [(name, text) for name, text, _ in _lines(directive)]
     removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
     sentences = {name: text for name, text in lines if keyword(text) != _REMOVE}
-    return StopChoices(_BOOKMARKS in words, sentences, removed, _CURRENT in words)
+    return StopChoices(
+        _BOOKMARKS in words, sentences, removed, _CURRENT in words, _OTHER_ANSWER in words
+    )
 
 
 def unknown_stops(
