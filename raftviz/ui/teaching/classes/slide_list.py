@@ -188,10 +188,12 @@ class SlideList(QToolBar):
         for old in menu.findChildren(QMenu):
             old.deleteLater()
         menu.addAction("Ready live slides").setEnabled(False)
-        for path in plans_in(shipped_folder()):
-            for slide in read_plan(path.read_bytes()).slides:
+        plans = [read_plan(path.read_bytes()) for path in plans_in(shipped_folder())]
+        for plan in sorted(plans, key=lambda plan: len(plan.slides) > 1):
+            group = menu.addMenu(literal(plan.title)) if len(plan.slides) > 1 else menu
+            for slide in plan.slides:
                 if slide.lesson or slide.directives:
-                    menu.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
+                    group.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
         menu.addSeparator()
         own = menu.addMenu("Your own slide")
         own.addAction(context.actions["add-slide"])

@@ -17,7 +17,7 @@ from tests.ui.teaching.classes.slide_editing import (
     question_dialog,
     write_question,
 )
-from tests.ui.user import Person
+from tests.ui.user import Person, entries_of
 
 pytestmark = pytest.mark.slow
 
@@ -30,7 +30,8 @@ BOTH = ["Predict", "On paper."]
 def test_add_begins_with_the_ready_live_slides(person: Person) -> None:
     show = begin(person)
     heading, *entries = adding(person).actions()
-    ready = [entry.text() for entry in takewhile(lambda entry: not entry.isSeparator(), entries)]
+    groups = [*takewhile(lambda entry: not entry.isSeparator(), entries)]
+    ready = [entry.text() for entry in entries_of(groups)]
     assert "live slides" in heading.text()
     assert {"The leader repairs the log", "Figure 8: An entry from an earlier term"} < {*ready}
     assert not any(title.startswith("On paper") for title in ready)
