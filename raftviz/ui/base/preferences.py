@@ -5,7 +5,7 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
-from PySide6.QtCore import QByteArray, QRect, QSettings, QStandardPaths, Qt
+from PySide6.QtCore import QByteArray, QObject, QRect, QSettings, QStandardPaths, Qt, Signal
 
 from raftviz.core.session.playback import SPEEDS
 from raftviz.ui.base.theme.theme import THEMES
@@ -69,11 +69,13 @@ def saved_settings() -> QSettings:
     return QSettings(QSettings.defaultFormat(), QSettings.Scope.UserScope, "raftviz", "raftviz")
 
 
-class Preferences:
+class Preferences(QObject):
     """Reads and writes settings, layouts and recent files. Invalid values are ignored.
 
     ``kept`` stores the values on disk. If it is None, the values are lost when raftviz closes.
     """
+
+    recent_changed = Signal()
 
     theme = _Setting("look/theme", "system", {name: name for name in THEMES}.__getitem__)
     """The name of the theme, or ``"system"`` to use the desktop's theme."""
@@ -131,6 +133,7 @@ class Preferences:
     """The positions of the panels in Qt's format, from an earlier version of raftviz."""
 
     def __init__(self, kept: QSettings | None = None) -> None:
+        super().__init__()
         self._kept = kept
         self._here: dict[str, object] = {}
 
@@ -182,11 +185,13 @@ class Preferences:
         """Add a file to the top of the list of recent files."""
         self._put_first("files/recent", file)
         self.last_opened = file
+        self.recent_changed.emit()
 
     def forget_recent(self) -> None:
         """Delete all files from the list of recent files."""
         self.keep("files/recent", [])
         self.last_opened = ""
+        self.recent_changed.emit()
 
     @property
     def own_code(self) -> list[str]:

@@ -385,7 +385,7 @@ class AssignmentDialog(Dialog):
             self._report(error)
             return
         self.path = path.absolute()
-        self._context.preferences.add_recent(str(path))
+        self._context.preferences.add_recent(str(self.path))
 
         def close() -> None:
             self.accept()

@@ -15,6 +15,9 @@ def show_exam(context: AppContext, name: str = "") -> None:
         context.open_dialog(ExamDialog(context, Path(name) if name else None))
     except ScriptError as error:
         context.session.show_open_failure(f"{error}.")
+        return
+    if name:
+        context.preferences.add_recent(str(Path(name).absolute()))
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

@@ -220,7 +220,7 @@ class ExamDialog(Dialog):
             self._tell(f"{file.path} cannot be written: {error.strerror or error}.", "broken")
         else:
             self._saved = path
-            self._context.preferences.add_recent(str(exam_path(path)))
+            self._context.preferences.add_recent(str(exam_path(path).absolute()))
             self._show()
             self._tell(f"Saved {listed(file.path.name for file in files)} in {path.parent}.", "")
             self._open.show()

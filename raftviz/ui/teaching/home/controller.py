@@ -194,6 +194,7 @@ class HomeController(QObject):
         self._session.session_changed.connect(self.leave)
         self._session.said.connect(page.show_message)
         self._lessons.changed.connect(self._refresh)
+        context.preferences.recent_changed.connect(self._refresh)
         self._complete_sheet()
 
     def _complete_sheet(self) -> None:
@@ -220,7 +221,7 @@ class HomeController(QObject):
                 sheet.offer_unsaved(session_label(unsaved), partial(self._filing.restore, unsaved))
 
     def _refresh(self) -> None:
-        """Show the sheet again after a change of the student, the progress or the list of lessons."""
+        """Show the sheet again after a change of the student, the progress, the lessons or the recent files."""
         if (page := self.page) is not None and self.is_shown:
             focus: QWidget | None = page.focusWidget()
             name, message = "" if focus is None else focus.objectName(), page.message.text()

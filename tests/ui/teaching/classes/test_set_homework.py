@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QSpinBox
+from PySide6.QtWidgets import QAbstractButton, QSpinBox
 
 from raftviz.teaching.homework.own_question import WrittenQuestion
 from raftviz.teaching.lessons.final_test.links import link_of
@@ -233,3 +233,11 @@ def test_the_sample_says_if_the_rounds_are_too_few_for_the_topics(dialog, qtbot,
     quiz = QuizDialog(dialog, quiz_slide(Selection(topics, 1, is_practice=True)), print)
     qtbot.waitUntil(lambda: "<img" in quiz.preview.toHtml(), timeout=60_000)
     assert ("choose more rounds" in quiz.preview.toPlainText()) == (len(topics) > 1)
+
+
+@pytest.mark.slow
+def test_saved_homework_appears_on_the_home_page_behind_the_dialog(person, dialog, tmp_path, qtbot):
+    person.home("teach")
+    tick(dialog, "mine")
+    saved(dialog, path := tmp_path / "week.plan.md", qtbot)
+    assert person.window.home.page.sheet.findChild(QAbstractButton, "recent").toolTip() == str(path)

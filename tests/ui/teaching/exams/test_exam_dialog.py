@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QLocale
+from PySide6.QtWidgets import QAbstractButton
 
 from raftviz.teaching.exams.exam_file import read_exam
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
@@ -66,6 +67,18 @@ def test_the_saved_file_has_the_exam_of_the_preview(dialog: ExamDialog, tmp_path
     assert (saved.title, saved) == ("Prüfung 2", dialog.preview.sheet.exam)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("sheet", [(), ("teach",)])
+def test_a_saved_exam_opens_from_the_home_page_behind_the_dialog(
+    person: Person, dialog: ExamDialog, tmp_path: Path, sheet: tuple[str, ...]
+) -> None:
+    person.home(*sheet)
+    dialog.save(tmp_path / "final")
+    dialog.reject()
+    person.window.home.page.sheet.findChild(QAbstractButton, "recent").click()
+    assert "final.raftviz-exam" in person.window.findChildren(ExamDialog)[-1].windowTitle()
+
+
 @pytest.fixture
 def opened(person: Person, qtbot, tmp_path: Path) -> ExamDialog:
     path = tmp_path / "final.raftviz-exam"
@@ -81,6 +94,12 @@ def test_an_opened_exam_is_printed_without_a_question(opened: ExamDialog, tmp_pa
     assert opened.preview.sheet.exam == read_exam(STORED)
     opened.save(tmp_path / "final.pdf")
     assert {path.name for path in tmp_path.glob("*.pdf")} == {"final.pdf", "final-key.pdf"}
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("opened")
+def test_an_opened_exam_is_a_recent_file(person: Person, tmp_path: Path) -> None:
+    assert person.window.preferences.recent[:1] == [str(tmp_path / "final.raftviz-exam")]
 
 
 @pytest.mark.slow
