@@ -1,6 +1,5 @@
 """``raftviz lessons exam``: write an exam, its sheets and their key."""
 
-from functools import partial
 from pathlib import Path
 
 import attrs
@@ -8,7 +7,7 @@ import click
 
 from raftviz.cli import output
 from raftviz.cli.option_types import FILE, IntRange
-from raftviz.compat.rounds.exams import LAST_EDITION, situations_of_exam
+from raftviz.compat.rounds.exams import LAST_EDITION, source_of_edition
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
@@ -138,4 +137,4 @@ def _choices(
     choices = exams.ExamChoices(names, questions, groups, number, replace)
     if seed is None and not edition:
         return choices
-    return attrs.evolve(choices, source=partial(situations_of_exam, edition or 1))
+    return attrs.evolve(choices, source=source_of_edition(edition or 1))

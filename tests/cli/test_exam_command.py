@@ -1,6 +1,7 @@
 """``raftviz lessons exam`` writes the sheets and a separate key, or one message."""
 
 import re
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -107,6 +108,20 @@ def test_the_file_that_is_read_never_changes(options: str, code: int, tmp_path: 
     result = CliRunner().invoke(exam, [str(sheets), "--from", str(path), *options.split()])
     assert (result.exit_code, sheets.exists()) == (code, not code)
     assert path.read_bytes() == STORED.read_bytes()
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("qapp")
+@pytest.mark.parametrize(
+    ("options", "hashed"),
+    [
+        ("--seed 7", "6869d262a0f8"),
+        ("--seed 3 --edition 4 --topics puzzles,terms --questions 5 --groups 3 --replace 2", "7f98ef05e6d7"),
+    ],
+)  # fmt: skip
+def test_a_seed_always_gives_the_same_file(options: str, hashed: str, tmp_path: Path) -> None:
+    saved(tmp_path / "a.pdf", *options.split())
+    assert sha256((tmp_path / "a.raftviz-exam").read_bytes()).hexdigest()[:12] == hashed
 
 
 def test_the_help_names_no_edition() -> None:

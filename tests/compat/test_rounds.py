@@ -1,12 +1,11 @@
 """Stored tests and seeded exams must keep their questions."""
 
-from functools import partial
 from hashlib import sha256
 
 import pytest
 
 from raftviz.compat.rounds.drawing import round_of_test
-from raftviz.compat.rounds.exams import situations_of_exam
+from raftviz.compat.rounds.exams import source_of_edition
 from raftviz.teaching.exams.exam import Exam, ExamChoices, draw_exam
 from raftviz.teaching.lessons.rounds import round_step
 from raftviz.teaching.rounds.recipes import RECIPES
@@ -35,7 +34,7 @@ def hash_of(text: str) -> str:
 
 
 def old_exam(edition: int, *choices) -> Exam:
-    return draw_exam(ExamChoices(*choices, source=partial(situations_of_exam, edition)))
+    return draw_exam(ExamChoices(*choices, source=source_of_edition(edition)))
 
 
 @pytest.fixture(autouse=True)

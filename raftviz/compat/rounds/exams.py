@@ -1,7 +1,8 @@
-"""Draw the situations of a question in an exam whose key shows a seed."""
+"""Draw the situations or puzzles of a question in an exam whose key shows a seed."""
 
-from collections.abc import Callable
+from collections.abc import Generator
 from functools import partial
+from itertools import count
 from random import Random
 
 from raftviz.compat.rounds.drawing import whiteboard_recipes
@@ -9,21 +10,40 @@ from raftviz.compat.rounds.recipes import FROZEN_RECIPES, ClockRecipe, TopicReci
 from raftviz.compat.rounds.round_builder import RoundBuilder
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.world import World
+from raftviz.teaching.exams.puzzle_part import answers_of, drawing_levels
+from raftviz.teaching.exams.source import DrawSituation, ExamSource
+from raftviz.teaching.puzzles.puzzle import Puzzle
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation
 
 LAST_EDITION = 4
 
-_Situations = list[Callable[[], tuple[OpenDecision, World]]]
+
+def source_of_edition(edition: int) -> ExamSource:
+    """Return the source of an exam with a seed."""
+    return ExamSource(partial(_situations, edition), _drawing_puzzles)
 
 
-def situations_of_exam(edition: int, chance: Random, topic: str) -> _Situations:
-    """Return a function for each part of a question, which draws a situation or raises UnfitError."""
+def _drawing_puzzles(
+    topic: str, chance: Random, groups: int
+) -> Generator[None, None, list[list[Puzzle]]]:
+    """Return the puzzles of each group. The groups have the same levels, but their cases can differ."""
+    numbers = count(chance.randrange(10**9))
+    by_answers: dict[tuple[str, ...], list[Puzzle]] = {}
+    while len(by_answers) < groups:
+        puzzles = yield from drawing_levels(topic, numbers)
+        by_answers.setdefault(answers_of(puzzles), puzzles)
+    return [*by_answers.values()]
+
+
+def _situations(edition: int, chance: Random, topic: str) -> list[DrawSituation]:
+    if topic not in FROZEN_RECIPES:
+        return []
     if edition == 1:
         return _on_clock(chance, topic)
     return _on_whiteboard(chance, whiteboard_recipes(edition + 1, topic))
 
 
-def _on_whiteboard(chance: Random, recipes: tuple[Recipe, ...]) -> _Situations:
+def _on_whiteboard(chance: Random, recipes: tuple[Recipe, ...]) -> list[DrawSituation]:
     def draw(recipe: Recipe) -> tuple[OpenDecision, World]:
         situation = RoundSituation(recipe, chance, past_leaders=5)
         return situation.decision, situation.world
@@ -36,7 +56,7 @@ def _on_whiteboard(chance: Random, recipes: tuple[Recipe, ...]) -> _Situations:
     return [partial(draw, recipe) for recipe in (chance.choice(single), *chance.sample(double, 2))]
 
 
-def _on_clock(chance: Random, topic: str) -> _Situations:
+def _on_clock(chance: Random, topic: str) -> list[DrawSituation]:
     def draw(recipe: ClockRecipe, servers: int) -> tuple[OpenDecision, World]:
         builder = _LongSituation(chance, servers)
         return recipe.play(builder), builder.world

@@ -11,12 +11,12 @@ from msgspec import Meta
 from raftviz.system.generators import result_of
 from raftviz.system.plurals import counted
 from raftviz.teaching.exams.question import (
+    CURRENT_SOURCE,
     QUESTION_POINTS,
     ExamQuestion,
-    SituationSource,
     drawing_question,
-    recipe_situations,
 )
+from raftviz.teaching.exams.source import ExamSource
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
 
@@ -28,7 +28,7 @@ QUESTIONS, GROUPS = 3, 2
 MOST_QUESTIONS, MOST_SEED, LONGEST_TITLE = 10, 999_999_999, 120
 _MOST_FOR_A_RULE = 2
 
-QuestionCache = dict[tuple[str, str, int, SituationSource], ExamQuestion]
+QuestionCache = dict[tuple[str, str, int, ExamSource], ExamQuestion]
 """The questions that were drawn, by the arguments of ``drawing_question``."""
 
 
@@ -47,7 +47,7 @@ class ExamChoices:
     seed: int
     replaced: tuple[int, ...] = ()
     saved: tuple[ExamQuestion, ...] = ()
-    source: SituationSource = recipe_situations
+    source: ExamSource = CURRENT_SOURCE
 
     def rules(self) -> list[str]:
         """Return the id in ``TOPICS`` or ``PUZZLES`` of each question. Raises ValueError with a message for the user."""

@@ -1,6 +1,6 @@
 """The parts of an exam question that consists of puzzles: one of each level."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Iterator
 from itertools import count
 from random import Random
 from typing import Annotated
@@ -24,26 +24,66 @@ class PuzzlePart(Struct, frozen=True, tag="puzzle"):
     reason: Text
 
 
-def drawing_puzzle_parts(
+def puzzle_part(puzzle: Puzzle) -> PuzzlePart:
+    """Return what the sheet and the key show of a puzzle."""
+    logs, down = (*puzzle.position.logs.values(),), (*sorted(puzzle.position.down),)
+    rule = PUZZLES[puzzle.topic].rule
+    return PuzzlePart(logs, down, _prompt(puzzle), puzzle.answer, rule, puzzle.reason)
+
+
+def drawing_equal_puzzles(
     topic: str, chance: Random, groups: int
-) -> Generator[None, None, tuple[tuple[PuzzlePart, ...], ...]]:
-    """Return the parts of each group. Two groups never have the same answers, and no answer fits all parts."""
+) -> Generator[None, None, list[list[Puzzle]]]:
+    """Return the puzzles of each group. All groups get the cases of the first group, with other answers.
+
+    If the answers are yes and no, only their order can differ. So it returns after three groups.
+    """
     numbers = count(chance.randrange(10**9))
-    by_answers: dict[tuple[str, ...], tuple[PuzzlePart, ...]] = {}
-    while len(by_answers) < groups:
-        parts = []
+    first = yield from drawing_levels(topic, numbers)
+    drawn, is_rotated = [first], topic == OCCUR
+    while len(drawn) < groups:
+        shift = len(drawn) % len(LEVELS) if is_rotated else 0
+        puzzles = []
+        for model in first[shift:] + first[:shift]:
+            puzzle = yield from _drawing_like(model, numbers)
+            puzzles.append(puzzle)
+        answers = answers_of(puzzles)
+        if is_rotated or (len({*answers}) > 1 and answers not in map(answers_of, drawn)):
+            drawn.append(puzzles)
+    return drawn
+
+
+def drawing_levels(topic: str, numbers: Iterator[int]) -> Generator[None, None, list[Puzzle]]:
+    """Return a puzzle of each level. No answer fits all of them."""
+    puzzles: list[Puzzle] = []
+    while len({*answers_of(puzzles)}) < 2:
+        puzzles = []
         for level in LEVELS:
-            # To be equally hard, all groups get the case of Figure 8.
-            puzzle = yield from drawing_puzzle(
-                topic, next(numbers), level, needs_trap=topic == SAFE
-            )
-            prompt, rule = _prompt(puzzle), PUZZLES[topic].rule
-            logs, down = (*puzzle.position.logs.values(),), (*sorted(puzzle.position.down),)
-            parts.append(PuzzlePart(logs, down, prompt, puzzle.answer, rule, puzzle.reason))
-        answers = tuple(part.answer for part in parts)
-        if len({*answers}) > 1:
-            by_answers.setdefault(answers, (*parts,))
-    return (*by_answers.values(),)
+            puzzle = yield from _drawing(topic, next(numbers), level)
+            puzzles.append(puzzle)
+    return puzzles
+
+
+def answers_of(puzzles: list[Puzzle]) -> tuple[str, ...]:
+    """Return the answer to each puzzle."""
+    return tuple(puzzle.answer for puzzle in puzzles)
+
+
+def _drawing(topic: str, number: int, level: int) -> Generator[None, None, Puzzle]:
+    # A question about safe entries always has the case of Figure 8.
+    return drawing_puzzle(topic, number, level, needs_trap=topic == SAFE)
+
+
+def _drawing_like(model: Puzzle, numbers: Iterator[int]) -> Generator[None, None, Puzzle]:
+    while True:
+        puzzle = yield from _drawing(model.topic, next(numbers), model.level)
+        if _case(puzzle) == _case(model):
+            return puzzle
+
+
+def _case(puzzle: Puzzle) -> tuple[bool, int, bool]:
+    """Return whether the logs are possible, how many servers are down, and whether an entry can be lost."""
+    return puzzle.can_occur, len(puzzle.position.down), bool(puzzle.entry)
 
 
 def _prompt(puzzle: Puzzle) -> str:

@@ -5,7 +5,7 @@ holds back. All groups get the same cases and sizes of the cluster, so they are 
 numbers differ.
 """
 
-from collections.abc import Callable, Generator
+from collections.abc import Generator
 from functools import partial
 from itertools import count
 from random import Random
@@ -18,8 +18,9 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
-from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_puzzle_parts
+from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_equal_puzzles, puzzle_part
 from raftviz.teaching.exams.question_part import MOST_ENTRIES, ExamPart, Text, part_of
+from raftviz.teaching.exams.source import DrawSituation, ExamSource
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation, UnfitError
@@ -32,9 +33,6 @@ MOST_GROUPS = 2 * PARTS
 _PartsOfGroup = Annotated[
     tuple[ExamPart | PuzzlePart, ...], Meta(min_length=PARTS, max_length=PARTS)
 ]
-_DrawSituation = Callable[[], tuple[OpenDecision, World]]
-SituationSource = Callable[[Random, str], list[_DrawSituation]]
-"""A function like ``recipe_situations``."""
 
 _PAST_LEADERS = 5
 _MOST_DRAWS = 200
@@ -53,7 +51,7 @@ class ExamQuestion:
 
 
 def drawing_question(
-    topic: str, seed: str, groups: int, source: SituationSource
+    topic: str, seed: str, groups: int, source: ExamSource
 ) -> Generator[None, None, ExamQuestion]:
     """Return a question about a topic. Yield after each few milliseconds of work.
 
@@ -61,9 +59,11 @@ def drawing_question(
     """
     chance = Random(f"{topic} {seed}")
     if kind := PUZZLES.get(topic):
-        puzzles = yield from drawing_puzzle_parts(topic, chance, groups)
-        return ExamQuestion(topic, kind.title, kind.task, puzzles)
-    form, situations = TOPICS[topic].form, source(chance, topic)
+        puzzles = yield from source.puzzles(topic, chance, groups)
+        by_group = tuple((*map(puzzle_part, of_group),) for of_group in puzzles)
+        return ExamQuestion(topic, kind.title, kind.task, by_group)
+    form = TOPICS[topic].form
+    situations = source.situations(chance, topic) or recipe_situations(chance, topic)
     drawn: list[tuple[ExamPart, ...]] = []
     seen: set[object] = set()
     for group, order in enumerate(_orders(chance)[:groups]):
@@ -88,7 +88,7 @@ def _orders(chance: Random) -> list[tuple[int, ...]]:
     return [order[at:] + order[:at] for order in ((0, 1, 2), (0, 2, 1)) for at in shifts]
 
 
-def recipe_situations(chance: Random, topic: str) -> list[_DrawSituation]:
+def recipe_situations(chance: Random, topic: str) -> list[DrawSituation]:
     """Return a function for each part, which draws a situation. Only the first part has its outcome."""
 
     def draw(recipe: Recipe) -> tuple[OpenDecision, World]:
@@ -104,7 +104,10 @@ def recipe_situations(chance: Random, topic: str) -> list[_DrawSituation]:
     return [partial(draw, recipe) for recipe in (chance.choice(single), *chance.sample(double, 2))]
 
 
-def _draw_part(draw: _DrawSituation, form: QuestionForm, seen: set[object]) -> ExamPart:
+CURRENT_SOURCE = ExamSource(recipe_situations, drawing_equal_puzzles)
+
+
+def _draw_part(draw: DrawSituation, form: QuestionForm, seen: set[object]) -> ExamPart:
     """Return a part whose numbers are not in ``seen``, and add them."""
     for attempt in count():
         try:

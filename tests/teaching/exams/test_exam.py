@@ -1,20 +1,20 @@
 """The key of an exam is Raft's answer to what the sheet shows, and groups get the same cases in other orders."""
 
 import re
-from functools import partial
 from random import Random
 
 import pytest
 
-from raftviz.compat.rounds.exams import situations_of_exam
+from raftviz.compat.rounds.exams import source_of_edition
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam, topics_of
-from raftviz.teaching.exams.question import MOST_GROUPS, _orders, recipe_situations
+from raftviz.teaching.exams.question import CURRENT_SOURCE, MOST_GROUPS, ExamQuestion, _orders
 from raftviz.teaching.exams.question_part import Given
 from raftviz.teaching.exams.reasons import RULES
+from raftviz.teaching.puzzles.kinds import OCCUR
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
 
-ON_CLOCK = partial(situations_of_exam, 1)
+ON_CLOCK = source_of_edition(1)
 
 
 def solve(given: Given) -> object:
@@ -60,7 +60,7 @@ def test_every_rule_has_a_topic_and_a_sentence_for_the_key() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", TOPICS)
-@pytest.mark.parametrize("source", [recipe_situations, ON_CLOCK, partial(situations_of_exam, 2)])
+@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK, source_of_edition(2)])
 def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str, source) -> None:
     (question,) = draw_exam(ExamChoices((topic,), 1, 4, seed=1, source=source)).questions
     keys = [tuple(part.answer for part in parts) for parts in question.parts]
@@ -107,16 +107,32 @@ def test_the_same_seed_gives_the_same_questions_except_a_replaced_one() -> None:
     assert first[1] != second[1]
 
 
+@pytest.fixture(scope="module")
+def puzzles() -> tuple[ExamQuestion, ...]:
+    return draw_exam(ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1)).questions
+
+
 @pytest.mark.slow
-def test_each_group_has_other_answers_to_its_puzzles() -> None:
-    for question in draw_exam(ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1)).questions:
-        keys = {tuple(part.answer for part in parts) for parts in question.parts}
-        assert len(keys) == MOST_GROUPS
+def test_each_group_has_other_answers_to_its_puzzles(puzzles) -> None:
+    """The same three answers “yes” or “no” have only three orders."""
+    for question in puzzles:
+        groups = question.parts[:3] if question.topic == OCCUR else question.parts
+        assert len({tuple(part.answer for part in parts) for parts in groups}) == len(groups)
+
+
+@pytest.mark.slow
+def test_all_groups_get_as_many_crashed_servers_and_impossible_logs(puzzles) -> None:
+    for question in puzzles:
+        cases = [
+            sorted((len(part.down), part.answer == "no") for part in parts)
+            for parts in question.parts
+        ]
+        assert cases == [cases[0]] * MOST_GROUPS
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", ["up-to-date", "consistency", "majority"])
-@pytest.mark.parametrize("source", [recipe_situations, ON_CLOCK])
+@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK])
 def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: str, source) -> None:
     (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2, source=source)).questions
     refusals = [part for part in question.parts[0] if not part.answer]
@@ -125,7 +141,7 @@ def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: st
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", TOPICS)
-@pytest.mark.parametrize("source", [recipe_situations, ON_CLOCK])
+@pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK])
 def test_the_task_explains_the_field_that_figure_2_lacks(topic: str, source) -> None:
     (question,) = draw_exam(ExamChoices((topic,), 1, 2, seed=1, source=source)).questions
     fields = {name for parts in question.parts for part in parts for name, _ in part.given.fields}

@@ -87,10 +87,18 @@ def test_a_wrong_link_is_refused(link):
         ("test:personal-2?topics=terms,replication,persistence&questions=12", 7, "0f6c38a33333e9e7"),
         ("test:personal-2?topics=elections,replication&questions=16&edition=2", 7, "a29210cee54b9913"),
         ("test:personal-2?topics=replication,commit&questions=18&edition=3", 7, "4f8620d28d37c468"),
+        ("test:questions", 7, "5497d5a300d17d5e"),
+        ("test:rounds?questions=15", 7, "e1e3c8d3270acfa3"),
+        ("test:questions?topics=terms,persistence&questions=4", 7, "f05ea9eb187c938d"),
     ],
 )  # fmt: skip
 def test_the_questions_of_a_link_never_change(link, place, edition):
     assert edition_of(final_test(read_link(link).numbers[place]).encode()) == edition
+
+
+@pytest.mark.slow
+def test_a_suggested_final_test_keeps_its_questions():
+    assert edition_of(final_test(30_007).encode()) == "e1e0bc2d88d55200"
 
 
 @pytest.mark.slow
