@@ -80,13 +80,6 @@ def of_decision(
 
 def of_belief(home: Session, variant: str, details: Details | None = None) -> PlayedConsequence:
     """Prepare the story of a bug, by default with the details that the session ``home`` shows."""
-    verdict = stored_verdict([variant])
-    if verdict is not None and verdict.story is not None:
-        text, moves = shown_scenario(verdict.story), verdict.story.moves
-        ending = str(capitalized(verdict.ending))
-    else:
-        statements, ending = _WITHOUT_STORY[variant]
-        text, moves = f"raft 1\n{statements}\n", ()
     known = home.spoilers.secrecy
     shown = known.details if details is None else details
     secrecy = Secrecy(
@@ -94,12 +87,27 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
         details=shown,
         staging=Staging(hides_moves=True, is_lesson=True),
     )
+    return of_changed_rule(variant, secrecy)
+
+
+def of_changed_rule(
+    variant: str, secrecy: Secrecy, least_moves: int = _LEAST_MOVES, *, names_raft: bool = False
+) -> PlayedConsequence:
+    """Prepare the stored story of a change. If it ``names_raft``, a move also tells how Raft decides."""
+    verdict = stored_verdict([variant])
+    if verdict is not None and verdict.story is not None:
+        text, moves = shown_scenario(verdict.story), verdict.story.moves
+        ending = str(capitalized(verdict.ending))
+    else:
+        statements, ending = _WITHOUT_STORY[variant]
+        text, moves = f"raft 1\n{statements}\n", ()
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
     first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))
-    first = max(0, min(first, len(moves) - _LEAST_MOVES))
+    first = max(0, min(first, len(moves) - least_moves))
     counts = [0, *(move.end for move in moves[:-1])][first:]
     stops = [Cursor(broken.branch, count, broken.branch.time_at(count)) for count in counts]
-    texts = [move.text for move in moves[first:]] or [ending]
+    texts = [f"{move.text} {move.in_raft}".strip() if names_raft else move.text for move in moves]
+    texts = texts[first:] or [ending]
     run = ContinuationSession(broken.checker, [*stops, broken.cursor], texts, secrecy)
     run.harms += tuple(violation.property for violation in broken.violations[-1:])
     run.finish(-1)

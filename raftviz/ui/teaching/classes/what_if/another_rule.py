@@ -1,0 +1,102 @@
+"""Answers a question such as “What if the longest log wins?” with the stored verdict and its story."""
+
+from collections.abc import Iterable
+from functools import partial
+
+import attrs
+
+from raftviz.core.reference.catalogue import SECTIONS, ClauseSection, place_of
+from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, what_if_question
+from raftviz.core.session.detour import Detour
+from raftviz.core.session.session import Session
+from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.secrecy import Secrecy, Staging
+from raftviz.core.sim.units import ms
+from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.raft.sentences import capitalized
+from raftviz.tools.search.verdict.model import Safety, Verdict
+from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.slide_rules import likely_changes
+from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
+from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+
+ANOTHER_RULE, ALL_RULES = "Another rule", "All rules…"
+
+_OPENING = "Here is another cluster, whose servers follow this rule."
+_RAFT_PROGRESSES = "With Raft's rule, the same cluster makes progress."
+
+_LEAST_MOVES = 7
+"""A longer story omits its first moves, as long as Raft's rules would play them in the same way."""
+
+_ELECTED_US = ms(500)
+"""By this time, the cluster with a safe rule has its first leader."""
+
+_DETAILS = USUAL_DETAILS - {"bugs"}
+"""A story needs terms and commits, even if the slide hides them. Its title names the changed rule."""
+
+
+def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
+    """Return the question that leads to the changed rules."""
+    return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show))
+
+
+def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
+    """Return the changes that fit the slide, and a choice that leads to all changes by topic."""
+    topics = [
+        WhatIfOffer(section.title, partial(_offers, show.detours, _changes_in(section)))
+        for section in SECTIONS
+    ]
+    likely = likely_changes(show.shown) if show.shown else []
+    return [*_offers(show.detours, likely), WhatIfOffer(ALL_RULES, lambda: topics)]
+
+
+def _changes_in(section: ClauseSection) -> list[str]:
+    places = ((change, place_of(change)) for change in SUPPOSITIONS)
+    return [change for change, place in places if place and place[0] in section.clauses]
+
+
+def _offers(detours: Detours, changes: Iterable[str]) -> list[WhatIfOffer]:
+    return [
+        WhatIfOffer(str(capitalized(SUPPOSITIONS[change])), partial(show_change, detours, change))
+        for change in changes
+    ]
+
+
+def show_change(detours: Detours, change: str) -> None:
+    """Play the story of a change. If it has none, show why it is safe, below a cluster that follows it."""
+    verdict = stored_verdict([change])
+    assert verdict is not None
+    if verdict.story is None:
+        title = f"{what_if_question(change)} {verdict.headline}"
+        detours.show(_cluster_with(change), title, verdict.reason)
+    else:
+        title = f"{what_if_question(change)} {_short_verdict(verdict)}"
+        detours.tell(_story(change, verdict), title)
+
+
+def _short_verdict(verdict: Verdict) -> str:
+    """Return what the class reads while the story plays. The ending names the conditions."""
+    if verdict.safety is not Safety.UNSAFE:
+        return "It can get stuck."
+    return "It can be unsafe." if verdict.main_answer.extension else "Unsafe."
+
+
+def _story(change: str, verdict: Verdict) -> WhatIfStory:
+    secrecy = Secrecy(details=_DETAILS, staging=Staging(hides_moves=True, is_lesson=True))
+    played = of_changed_rule(change, secrecy, _LEAST_MOVES, names_raft=True)
+    if verdict.safety is not Safety.UNSAFE:
+        return WhatIfStory(played.run, _OPENING, f"{verdict.headline} {_RAFT_PROGRESSES}")
+    answer, (changed, rafts) = verdict.main_answer, played.endings
+    changed = attrs.evolve(changed, title="With this rule", text=answer.headline)
+    return WhatIfStory(played.run, _OPENING, answer.reason, (changed, rafts))
+
+
+def _cluster_with(change: str) -> Detour:
+    session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, variants=(change,)))
+    session.spoilers.of_lesson = lambda: Secrecy(details=_DETAILS)
+    session.seek(int(session.simulate_until(_ELECTED_US)))
+    return Detour(session)
