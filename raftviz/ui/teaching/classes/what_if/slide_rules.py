@@ -1,65 +1,92 @@
 """Finds the changed rules about which a class is likely to ask at a slide."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
-from raftviz.core.reference.catalogue import CLAUSES, Slot
-from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, USUAL_SUPPOSITIONS
+from raftviz.core.reference.catalogue.suppositions import (
+    ALL_VOTES,
+    LAST_TERM_ONLY,
+    LONGEST_LOG,
+    SUPPOSITIONS,
+    TWO_COPIES,
+)
 from raftviz.core.reference.rulebook import fired
-from raftviz.core.sim.decisions.decision import CASES
+from raftviz.raft.variants.proofs.arguments import ON_ALL_SERVERS
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
 
-_MOST_OF_SLIDE, _MOST_OF_DECISION, _MOST = 5, 3, 8
-"""The numbers of changes. Those of the slide leave room for the questions that can come at any slide."""
+USUAL_CHANGES = (
+    LONGEST_LOG, "many_votes", TWO_COPIES, "commit_needs_all", "ack_before_commit", "stale_term_accepted",
+    "vote_never_saved", "half_of_votes_wins",
+)  # fmt: skip
+"""The changes about which a class can ask at any slide."""
+
+CHANGES_OF_RULES: dict[str, tuple[str, ...]] = {
+    "append-configuration catch-up one-change own-entry-first leave-cluster":
+        ("direct_switch", "several_changes_at_once", "learner_votes_at_once"),
+    "compact install snapshot": ("compact_uncommitted", "snapshot_clears_log", "boundary_term_lost"),
+    "lease-read": ("lease_never_ends",),
+    "read-index confirm-leader": ("read_unconfirmed", "read_before_own_commit", "read_before_apply"),
+    "execute-once ask-again expire-sessions": ("no_sessions", "session_per_client"),
+    "timeout-now": ("hand_over_too_early",),
+    "check-quorum protect-leader": ("one_follower_is_enough", "vote_despite_leader"),
+    "own-term-only": ("commit_any_term", ON_ALL_SERVERS, "old_entries_block"),
+    "up-to-date": (LONGEST_LOG, LAST_TERM_ONLY, "no_log_check"),
+    "refuse-old-leader": ("stale_term_accepted", "leader_ignores_higher_term"),
+    "entries-match": ("pipeline_unchecked", "matches: true", "back_by_one_entry"),
+    "replace-entries": ("never_deletes",),
+    "vote-once": ("many_votes", "vote_never_saved"),
+    "commit take-command": (TWO_COPIES, "commit_needs_all", "ack_before_commit"),
+    "follower-commits": ("commits_stored_entries",),
+    "grant-vote": ("many_votes", "vote_never_reset"),
+    "start-election count-votes win": ("half_of_votes_wins", ALL_VOTES, "same_timeout_again"),
+    "step-down": ("leader_ignores_higher_term", "leader_stays_in_higher_term"),
+    "ignore-stale refuse-old-candidate": ("stale_response_accepted",),
+    "store-entries": ("unconditional_truncate",),
+    "persist-first restart": ("vote_never_saved", "log_not_persisted"),
+}  # fmt: skip
+"""The changes that rules of the rule book suggest. Rare rules come first, because they say most about a slide."""
+
+CHANGES_OF_SLIDERS: dict[str, tuple[str, ...]] = {
+    "pipeline batch": ("one_entry_per_request", "count_next_index", "pipeline_unchecked"),
+    "latency": ("ack_before_commit", "commit_needs_all"),
+    "disk parallel_write": ("log_not_persisted", "always_saves"),
+    "timeout heartbeat": ("same_timeout_again", "timer_reset_by_anyone"),
+    "pre_vote check_quorum": ("vote_despite_leader", "one_follower_is_enough"),
+}
+"""The changes that the settings on sliders suggest."""
+
+_MOST_OF_SLIDE = 5
+"""The changes of a slide leave room for some of the usual ones."""
 
 _MOST_EVENTS = 200
 """How many events before each stop are read."""
 
-_ROUTINE = frozenset({"start-election", "win", "commit", "answer-committed", "follower-commits"})
-"""The rules of each election or write. They are the subject of a slide unless something rarer happens."""
-
-_INCIDENTAL = frozenset({
-    "persist-first", "voted-for", "next-index", "heartbeat", "step-down", "follow-leader", "grant-vote",
-    "count-votes", "take-command", "send-entries", "store-entries", "count-copies", "ignore-stale",
-})  # fmt: skip
-"""The rules that servers use in nearly every run, so that they say nothing about a slide."""
-
 
 def likely_changes(slide: PreparedSlide) -> list[str]:
-    """Return the changes that concern a slide's question and its events, and then the most usual ones."""
-    used = {*_used_rules(slide)} - _INCIDENTAL
-    rare, routine = _changes_of(used - _ROUTINE), _changes_of(used & _ROUTINE)
-    usual = (change for change in (*rare, *routine) if change in USUAL_SUPPOSITIONS)
-    own = [*dict.fromkeys((*_asked_changes(slide), *usual, *rare))]
-    return [*dict.fromkeys((*own[:_MOST_OF_SLIDE], *USUAL_SUPPOSITIONS))][:_MOST]
+    """Return the changes that concern a slide's question and its events, and then the usual ones."""
+    of_events = _suggested(CHANGES_OF_RULES, {*_used_rules(slide)})
+    own = [*dict.fromkeys((*_changes_of_step(slide), *of_events))][:_MOST_OF_SLIDE]
+    return [*dict.fromkeys((*own, *USUAL_CHANGES))][: len(USUAL_CHANGES)]
 
 
-def _changes_of(rules: set[str]) -> list[str]:
-    """Return the changes of these rules of the rule book, with the usual ones first."""
-    slots: list[Slot] = []
-    for clause in CLAUSES:
-        if len(clause.slots) == len(clause.book):  # Each slot is one of the rules.
-            pairs = zip(clause.slots, clause.book, strict=True)
-            slots += (slot for slot, rule in pairs if rule in rules)
-        elif rules.intersection(clause.book):
-            slots += clause.slots
-    changes = {alternative.change for slot in slots for alternative in slot.alternatives}
-    return [change for change in SUPPOSITIONS if change in changes]
+def _suggested(table: Mapping[str, tuple[str, ...]], names: set[str]) -> Iterator[str]:
+    for key, changes in table.items():
+        if names.intersection(key.split()):
+            yield from changes
 
 
-def _asked_changes(slide: PreparedSlide) -> Iterator[str]:
-    """Yield the changes of the rules that the class applies or believes in the current step."""
+def _changes_of_step(slide: PreparedSlide) -> Iterator[str]:
+    """Yield the changes that the questions and the sliders of the current step suggest."""
     if slide.run is None:
         return
     step = slide.run.current
     for block in map(step.block_at, range(len(step.step.blocks))):
         if isinstance(block, DecisionQuestion) and block.decision:
-            case = block.decision.case
-            rules = {other.rule for other in CASES.values() if other.topic == case.topic}
-            changes = dict.fromkeys((*_changes_of({case.rule} - _INCIDENTAL), *_changes_of(rules)))
-            yield from [*changes][:_MOST_OF_DECISION]
+            yield from _suggested(CHANGES_OF_RULES, {block.decision.case.rule})
         elif isinstance(block, Question):
             yield from (option.belief for option in block.options if option.belief in SUPPOSITIONS)
+    if step.story:
+        yield from _suggested(CHANGES_OF_SLIDERS, {slider.setting for slider in step.story.sliders})
 
 
 def _used_rules(slide: PreparedSlide) -> Iterator[str]:
