@@ -4,12 +4,13 @@ from collections.abc import Callable
 
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.what_if.another_rule import another_rule
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
 QUESTIONS: tuple[Callable[[AppContext, SlideShow], WhatIfOffer | None], ...] = (
     # lost message
     #
-    # another rule
+    another_rule,
     #
     # number of servers
     #
