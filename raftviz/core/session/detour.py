@@ -32,10 +32,8 @@ class Detour(Session):
     def __init__(self, origin: Session) -> None:
         moment = origin.moment
         is_recorded = origin.is_recording
-        checker = Checker(continuing_history(moment)) if is_recorded else _checked_past(moment)
+        checker = Checker(continuing_history(moment)) if is_recorded else checked_past(moment)
         super().__init__(checker.history, checker, origin.title)
-        self.origin = origin
-        """The session to which the teacher returns."""
         if is_recorded:
             self._prepare([Whiteboard(is_on=True)])
         else:
@@ -88,7 +86,7 @@ def _waiting_flights(moment: Moment) -> list[Flight]:
     return [flight for flight in moving if is_undecided and flight.target == own]
 
 
-def _checked_past(moment: Moment) -> Checker:
+def checked_past(moment: Moment) -> Checker:
     """Return the checker of a new history, whose only branch has the events up to a moment."""
     source = moment.history
     history = History(source.settings, source.start)

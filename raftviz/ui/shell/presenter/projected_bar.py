@@ -1,6 +1,5 @@
 """Puts the buttons for unplanned questions below a slide, in the size of its text."""
 
-from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
@@ -35,20 +34,25 @@ class ProjectedBar(WhatIfBar):
         self._audience.slide_text_changed.connect(self._follow_text)
         show.detours.refused.connect(self._show_status)
         show.slide_shown.connect(self._clear_status)
-        for signal in (self._plans.changed, self._audience.changed, show.detours.changed):
+        for signal in (
+            self._plans.changed,
+            self._audience.changed,
+            show.detours.changed,
+            self.choices_changed,
+        ):
             signal.connect(self._show_if_needed)
         context.session.said.connect(self._say)
         show.ended.connect(self.deleteLater)
 
-    def _invite(self) -> None:
+    @property
+    def _is_used(self) -> bool:
+        return not self._audience.votes_elsewhere
+
+    def _offer_for(self, server: int) -> None:
         text = self._audience.slide_text
         if text and text.hides_picture:  # The teacher needs the picture to choose an action.
             self._detours.begin()
-        super()._invite()
-
-    def _show_choices(self, row: FlowRow | None) -> None:
-        super()._show_choices(row)
-        self._show_if_needed()
+        super()._offer_for(server)
 
     def _follow_text(self) -> None:
         sheet = (
@@ -67,7 +71,9 @@ class ProjectedBar(WhatIfBar):
                 clicks.clicked.connect(pane.focus_wanted)
 
     def _show_if_needed(self) -> None:
-        is_wanted = self._detours.is_presented() or bool(self._detours.current or self.choices)
+        slide = self._show.shown
+        is_live = self._detours.is_presented() and slide is not None and slide.has_cluster
+        is_wanted = is_live or bool(self._detours.current or self.choices)
         self.setVisible(is_wanted and not self._audience.votes_elsewhere)
 
     def _say(self, text: str) -> None:

@@ -125,6 +125,7 @@ class Console(QWidget):
             show.ticked,
             show.end_reached,
             show.detours.changed,
+            self.cluster.bar.choices_changed,
             show.vote.changed,
             context.session.playback_changed,
         )
@@ -170,6 +171,8 @@ class Console(QWidget):
 
     @property
     def _has_cluster(self) -> bool:
+        if self._show.detours.current or self.cluster.bar.choices:
+            return True
         run = self._lessons.run
         return not self._show.is_only_title and (
             run is None or (run.lesson.has_cluster and not run.current.story)

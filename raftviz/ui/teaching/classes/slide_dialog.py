@@ -322,7 +322,7 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
         f"{session.title or 'The cluster'}{session.history.times.when('at', session.time_us, 0)}"
     )
     if show and detour:
-        title = what_if_title(detour) or show.slide.title
+        title = show.detours.title or what_if_title(detour) or show.slide.title
     position = moments.position_settings(session)
 
     def writing() -> Generator[None, None, None]:

@@ -1,14 +1,13 @@
 """The buttons below the cluster of a slide, with which a teacher answers unplanned questions."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QWidget
 
+from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.types import Heal
-from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -17,44 +16,62 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.what_if.choice_row import ChoiceRow
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
-from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, what_if_menu
+from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, cluster_offers, server_offers
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.questions import QUESTIONS
 
-_QUESTIONS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What is safe?"}
+NO_CLUSTER = "This slide has no cluster on which you could try something."
+
+_TOPICS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What is safe?"}
 
 
 class WhatIfBar(QWidget):
     """Also offers the actions for the servers of ``stage``, and shows the revealed answers. ``more`` are other buttons."""
 
+    choices_changed = Signal()
+
     def __init__(self, context: AppContext, detours: Detours, stage: Stage, *more: QWidget) -> None:
         super().__init__()
         self._controller, self._detours, self._stage = context.session, detours, stage
+        show = context.get(ClassPlans).show
+        assert show is not None
+        self._context, self._show = context, show
         keep = context.actions["add-slide"].trigger
         turn = context.get(CompareController).turn
         rows: tuple[tuple[str, str, Callable[[], object], str], ...] = (
-            ("what-if", "What if…", self._invite, "Try an action. The slide does not change."),
+            (
+                "what-if",
+                "What if…",
+                lambda: detours.offer_actions(0),
+                "Answer a question of the class. The slide does not change.",
+            ),
             ("side", "Other branch", turn, "Choose the branch that your actions change."),
             ("heal", "Heal network", partial(detours.perform, Heal()), "Repair all cut links."),
             *(
                 (topic, question, partial(detours.toggle_answer, topic), "Show or hide the answer.")
-                for topic, question in _QUESTIONS.items()
+                for topic, question in _TOPICS.items()
             ),
             ("clock", "Play", detours.toggle_clock, "Start or pause the time."),
             ("undo", "Undo", context.session.undo, "Undo your last action."),
             ("keep", "Keep as slide", keep, "Add this position after the current slide."),
-            ("back", BACK, detours.leave, native_keys("Page Down does this, too.")),
+            ("back", BACK, detours.leave, "Esc does this, too."),
         )
         self.buttons = {row[0]: small_button(*row) for row in rows}
-        for topic in _QUESTIONS:
+        for topic in _TOPICS:
             self.buttons[topic].setCheckable(True)
         for button in self.buttons.values():
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # The digits of a poll need the focus.
         self._row, self._modes = FlowRow(*self.buttons.values(), *more, spacing=4), context.modes
-        self.choices: FlowRow | None = None
+        self.choices: ChoiceRow | None = None
         """While the teacher chooses an action, these buttons replace the others."""
         self._column = column_layout(self, self._row, margins=0, spacing=2)
         detours.choice_wanted.connect(self._offer_for)
-        context.session.state_changed.connect(self._end_choice)
+        detours.offers_wanted.connect(self._offer)
+        for moved in (context.session.state_changed, show.slide_shown):
+            moved.connect(self._end_choice)
         ServerClicks(detours, stage, self)
         detours.changed.connect(self._show_answers)
         for signal in (
@@ -65,43 +82,57 @@ class WhatIfBar(QWidget):
             signal.connect(self._follow)
         self._follow()
 
-    def _invite(self) -> None:
-        self._detours.offer_actions()
+    @property
+    def _is_used(self) -> bool:
+        """Whether the teacher chooses on this bar, and not on that of another screen."""
+        return True
 
     @guarded
     def _offer_for(self, server: int) -> None:
-        self._offer(what_if_menu(self._detours, server, self))
-
-    def _offer(self, menu: QMenu) -> None:
-        """Show the items of a menu as buttons, because the menu itself would cover the picture."""
-        items = [item for item in menu.actions() if not item.isSeparator()]
-        buttons = [
-            small_button("", item.text() + "…" * bool(item.menu()), partial(self._choose, item), "")
-            for item in items
-        ]
-        buttons.append(small_button("", "Cancel", self._end_choice, ""))
-        for button in buttons:
-            button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        row = FlowRow(*buttons, spacing=4)
-        menu.setParent(row, menu.windowFlags())
-        self._show_choices(row)
-        self._modes.enter(
-            Mode("Cancel", lambda: self.choices is row, self._end_choice), has_hint=True
-        )
-
-    def _choose(self, item: QAction) -> None:
-        if isinstance(submenu := item.menu(), QMenu):
-            self._offer(submenu)
+        if not self._is_used:
+            return
+        slide = self._show.shown
+        if slide is None or not slide.has_cluster:
+            self._detours.refused.emit(NO_CLUSTER)
+        elif server:
+            self._offer(server_offers(self._detours, server, self))
         else:
-            self._end_choice()
-            item.trigger()
+            offers = [offer for ask in QUESTIONS if (offer := ask(self._context, self._show))]
+            has_sliders = slide.run and slide.run.current.story and not self._detours.current
+            self._offer(
+                offers if has_sliders else [*offers, WhatIfOffer("An action…", self._actions)]
+            )
+
+    def _actions(self) -> list[WhatIfOffer]:
+        reveal = self._detours.toggle_answer
+        answers = (WhatIfOffer(title, partial(reveal, topic)) for topic, title in _TOPICS.items())
+        offers = [*cluster_offers(self._detours, self), *answers]
+        if not (self._detours.story or self._controller.session.is_on_whiteboard):
+            offers.append(WhatIfOffer("Play on", self._detours.toggle_clock))
+        return offers
+
+    @guarded
+    def _offer(self, offers: Sequence[WhatIfOffer]) -> None:
+        if self._is_used:
+            row = ChoiceRow(offers, self._choose)
+            self._show_choices(row)
+            self._modes.enter(Mode(BACK, lambda: self.choices is row, self._return), has_hint=True)
+
+    def _return(self) -> None:
+        self._end_choice()
+        self._detours.leave()
+
+    def _choose(self, offer: WhatIfOffer) -> None:
+        self._end_choice()
+        if following := offer.choose():
+            self._offer(following)
 
     @guarded
     def _end_choice(self) -> None:
         if self.choices:
             self._show_choices(None)
 
-    def _show_choices(self, row: FlowRow | None) -> None:
+    def _show_choices(self, row: ChoiceRow | None) -> None:
         if self.choices:
             self.choices.hide()
             self.choices.deleteLater()
@@ -109,6 +140,8 @@ class WhatIfBar(QWidget):
         self._row.setVisible(row is None)
         if row:
             self._column.addWidget(row)
+            row.show()
+        self.choices_changed.emit()
 
     @guarded
     def _show_answers(self) -> None:
@@ -117,18 +150,20 @@ class WhatIfBar(QWidget):
     @guarded
     def _follow(self) -> None:
         detours, session, buttons = self._detours, self._controller.session, self.buttons
-        is_away = detours.current is not None
-        is_on_slide = session is self._controller.own_session
-        is_possible, network = not detours.obstacle, session.moment.network
-        is_compared = self._controller.comparing.beside is not None
-        buttons["side"].setVisible(is_compared)
-        buttons["heal"].setVisible(is_possible and bool(network.cuts or network.groups))
-        for topic in _QUESTIONS:
-            buttons[topic].setVisible(is_possible)
+        is_away, is_editable = detours.current is not None, isinstance(session, Detour)
+        network, slide = session.moment.network, self._show.shown
+        # On a slide, these buttons would look like the solution. A figure without questions is made for them.
+        is_figure = slide is not None and slide.picture == "figure" and slide.run is None
+        has_answers = is_editable or (is_figure and not (is_away or detours.obstacle))
+        buttons["side"].setVisible(self._controller.comparing.beside is not None)
+        buttons["heal"].setVisible(is_editable and bool(network.cuts or network.groups))
+        for topic in _TOPICS:
+            buttons[topic].setVisible(has_answers)
             buttons[topic].setChecked(topic in detours.revealed)
         buttons["clock"].setText("Pause" if session.playback.playing else "Play")
-        has_clock = not (session.is_on_whiteboard or session.is_recording)
-        buttons["clock"].setVisible((is_away or is_on_slide or is_compared) and has_clock)
-        buttons["undo"].setEnabled(self._controller.undo_stack.canUndo())
-        for name in ("undo", "keep", "back"):
+        buttons["clock"].setVisible(
+            bool(detours.story) or (is_editable and not session.is_on_whiteboard)
+        )
+        buttons["undo"].setVisible(is_editable and self._controller.undo_stack.canUndo())
+        for name in ("keep", "back"):
             buttons[name].setVisible(is_away)

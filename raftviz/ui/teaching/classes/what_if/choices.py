@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import next_command, reachable
-from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.actions.targets import leader_of, selector_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import Mishap
@@ -29,6 +29,23 @@ def what_ifs(moment: Moment, server: int) -> list[WhatIf]:
     kinds = _of_server, _exchanges, _of_messages, _of_network
     found = (what_if for kind in kinds for what_if in kind(moment, server))
     return [what_if for what_if in found if not what_if.act.why_not(moment.state)]
+
+
+def cluster_what_ifs(moment: Moment) -> list[WhatIf]:
+    """Return the usual actions that need no choice of a server. A partition leaves the leader no majority."""
+    state, found = moment.state, []
+    leader = leader_of(state.hosts)
+    if leader:
+        command = next_command(state, moment.history.settings.options.machine)
+        found.append(WhatIf("Crash leader", acts.Crash(leader.id)))
+        found.append(WhatIf("Write", acts.Request(command, leader.id)))
+    servers = sorted(state.hosts, key=lambda server: state.hosts[server] is not leader)
+    if state.network.cuts or state.network.groups:
+        found.append(WhatIf("Heal network", acts.Heal()))
+    elif half := len(servers) // 2:
+        title = f"Partition {half} | {len(servers) - half}"
+        found.append(WhatIf(title, acts.Partition((tuple(sorted(servers[:half])),))))
+    return [what_if for what_if in found if not what_if.act.why_not(state)]
 
 
 def _of_server(moment: Moment, server: int) -> Iterator[WhatIf]:

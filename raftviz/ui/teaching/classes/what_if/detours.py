@@ -53,7 +53,9 @@ class Detours(QObject):
     left = Signal()
     """Emitted when the teacher has returned to the slide."""
     choice_wanted = Signal(int)
-    """Emitted with the server for which the teacher wants to choose an action, or with 0 for any server."""
+    """Emitted with the server for which the teacher wants to choose an action, or with 0 for all questions."""
+    offers_wanted = Signal(object)
+    """Emit it with a sequence of ``WhatIfOffer`` to show these choices."""
     refused = Signal(str)
     """Emitted with a sentence that says why a question cannot be answered here."""
 

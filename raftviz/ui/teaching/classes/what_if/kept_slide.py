@@ -8,8 +8,10 @@ from raftviz.core.sim.events import Acted
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
 
 
-def what_if_title(detour: Detour) -> str:
+def what_if_title(detour: Session) -> str:
     """Return a title with the teacher's first action, or an empty text if there is none."""
+    if not isinstance(detour, Detour):
+        return ""
     numbers = sorted(detour.branch.act_numbers(detour.first_count, detour.count))
     for number in numbers:
         event, history = detour.branch[number].event, detour.history

@@ -1,4 +1,4 @@
-"""The actions that a click on a server of a slide offers."""
+"""Offers the actions on the cluster of a slide, and on a server that the teacher clicks."""
 
 from functools import partial
 
@@ -7,36 +7,53 @@ from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from raftviz.core.session.selection import PickedMessage, server_of
-from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.stage.logs.moves.menu import moves_menu
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.classes.what_if.choices import what_ifs
+from raftviz.ui.teaching.classes.what_if.choices import cluster_what_ifs, what_ifs
 from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
 
-def what_if_menu(detours: Detours, server: int, parent: QWidget) -> QMenu:
-    """Return what can happen to a server, or to each server for 0."""
-    menu, moment = QMenu(parent), detours.position
-    if server:
-        _fill(menu, detours, moment, server)
-    else:
-        for number in moment.state.hosts:
-            _fill(menu.addMenu(moment.naming.name(number)), detours, moment, number)
-    return menu
-
-
-def _fill(menu: QMenu, detours: Detours, moment: Moment, server: int) -> None:
-    menus = {"": menu}
+def server_offers(detours: Detours, server: int, parent: QWidget) -> list[WhatIfOffer]:
+    """Return what can happen to a server. The offers work as long as ``parent`` exists."""
+    moment, offers = detours.position, []
+    groups: dict[str, list[WhatIfOffer]] = {}
     for title, act, group in what_ifs(moment, server):
-        if group not in menus:
-            menus[group] = menu.addMenu(group)
-        menus[group].addAction(literal(title), partial(detours.perform, act))
+        if group and group not in groups:
+            groups[group] = []
+            offers.append(WhatIfOffer(f"{group}…", groups[group].copy))
+        groups.get(group, offers).append(WhatIfOffer(title, partial(detours.perform, act)))
     if moment.network.is_whiteboard:
-        others = moves_menu(moment, server, detours.perform, menu)
-        others.setTitle("Other moves")
-        menu.addMenu(others)
+        menu = partial(moves_menu, moment, server, detours.perform, parent)
+        offers.append(WhatIfOffer("Other moves…", lambda: _offers_in(menu())))
+    return offers
+
+
+def _offers_in(menu: QMenu) -> list[WhatIfOffer]:
+    offers = []
+    for item in menu.actions():
+        if isinstance(submenu := item.menu(), QMenu):
+            offers.append(WhatIfOffer(f"{item.iconText()}…", partial(_offers_in, submenu)))
+        elif item.isEnabled() and not item.isSeparator():
+            offers.append(WhatIfOffer(item.iconText(), item.trigger))
+    return offers
+
+
+def cluster_offers(detours: Detours, parent: QWidget) -> list[WhatIfOffer]:
+    """Return the usual actions on the whole cluster, and then the choice of a server."""
+    moment = detours.position
+    offers = [
+        WhatIfOffer(title, partial(detours.perform, act))
+        for title, act, _ in cluster_what_ifs(moment)
+    ]
+    servers = [
+        WhatIfOffer(
+            f"{moment.naming.name(server)}…", partial(server_offers, detours, server, parent)
+        )
+        for server in moment.servers
+    ]
+    return [*offers, WhatIfOffer("One server…", servers.copy)]
 
 
 class ServerClicks(QObject):

@@ -6,13 +6,12 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.another_rule import another_rule
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.other_runs import lost_message, other_size
 
 QUESTIONS: tuple[Callable[[AppContext, SlideShow], WhatIfOffer | None], ...] = (
-    # lost message
-    #
+    lost_message,
     another_rule,
-    #
-    # number of servers
+    other_size,
     #
     # other answer
 )

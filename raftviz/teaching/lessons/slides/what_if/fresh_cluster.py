@@ -1,0 +1,82 @@
+"""A new cluster with the settings of a slide, another number of servers, and a leader."""
+
+from collections.abc import Callable
+
+import attrs
+
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import play_move
+from raftviz.core.sim.actions.possible_moves import reachable
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.server_settings import settings_of, with_timers
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.world import World, new_history
+from raftviz.raft.quorum import majority
+
+_MOST_EVENTS = 1_500
+"""How many events a what-if simulates while it waits for something, such as a leader."""
+
+
+def moment_of(world: World) -> Moment:
+    """Return the position that a simulation has reached."""
+    return Moment(world.history, *world.place, world.time_us)
+
+
+def run_to(world: World, is_wanted: Callable[[Record], object]) -> Record | None:
+    """Simulate up to the first wanted event, and return it. If it does not come soon, return None."""
+    for _ in range(_MOST_EVENTS):
+        record = world.step()
+        if record is None or is_wanted(record):
+            return record
+    return None
+
+
+def copy_to_all(world: World, leader: int) -> None:
+    """On the whiteboard, let a leader send AppendEntries to all servers that it reaches."""
+    if followers := reachable(world, acts.Copy, leader):
+        play_move(world, acts.Copy(leader, followers))
+
+
+def elect_leader(world: World) -> None:
+    """Let the running server with the most up-to-date log start an election. It can fail."""
+    logs = {host.id: host.server.log for host in world.hosts.values() if host.is_up}
+    if not logs:
+        return
+    best = max(logs, key=lambda server: (logs[server].last_term, logs[server].last_index))
+    if world.network.is_whiteboard:
+        voters = tuple(voter for voter in logs if not acts.Elect(best, (voter,)).why_not(world))
+        play_move(world, acts.Elect(best, voters or None))
+        copy_to_all(world, best)
+    else:
+        play_move(world, acts.Timeout(best))
+        run_to(world, lambda _: leader_of(world.hosts) and not world.flights)
+
+
+def current_settings(moment: Moment) -> Settings:
+    """Return the settings of a run, with the options and timers that its actions have changed."""
+    changed = settings_of(moment.history.settings, moment.network)
+    return attrs.evolve(with_timers(moment.history.settings, changed), options=changed.options)
+
+
+def fresh_cluster(settings: Settings, servers: int, *, is_whiteboard: bool) -> Moment:
+    """Return a cluster after its first election. All servers are members, and none has a bug."""
+    fresh = attrs.evolve(settings, servers=servers, members=0, start={}, variants=())
+    world = World.at(new_history(fresh))
+    if is_whiteboard:
+        play_move(world, acts.Whiteboard(is_on=True))
+    elect_leader(world)
+    return moment_of(world)
+
+
+def size_sentence(servers: int) -> str:
+    """Say how many servers are a majority, and how many can fail."""
+    needed = majority(servers)
+    spare = servers - needed
+    failures = {0: "no server may fail", 1: "1 server may fail"}.get(
+        spare, f"{spare} servers may fail"
+    )
+    sentence = f"A majority is {needed} of {servers}, so {failures}."
+    if servers % 2 == 0:
+        sentence += f" A cluster of {servers - 1} tolerates just as many failures."
+    return sentence

@@ -1,0 +1,238 @@
+"""Lose one message in a copy of a run, and continue until its exchange is repeated.
+
+With the clock, the timers of the servers and clients cause the retry. The whiteboard has no timers, so there
+the retry is the move that a timer would cause. The outcome is read from the last state, because a retry can fail.
+"""
+
+import attrs
+
+from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.explain.receipts import entries_with
+from raftviz.core.session.detour import checked_past
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform, play_move
+from raftviz.core.sim.actions.targets import leader_of, selector_of
+from raftviz.core.sim.events import Delivered, Noted
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.links.reach import OF_LEADER
+from raftviz.core.sim.repeats import skipped_indexes
+from raftviz.core.sim.world import World
+from raftviz.raft import messages
+from raftviz.raft.log import Command
+from raftviz.raft.sentences import capitalized
+from raftviz.raft.server import Candidate, Leader
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import copy_to_all, moment_of, run_to
+from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage
+
+ONLY_TIME = "The loss only cost time."
+
+_VOTE_RESPONSES = messages.RequestVoteResponse, messages.PreVoteResponse
+_LOG_RESPONSES = messages.AppendEntriesResponse, messages.InstallSnapshotResponse
+
+
+class MessageLoss:
+    """The run in which a message is lost. ``stops`` are its start and the end of each of the ``texts``."""
+
+    def __init__(self, sent: SentMessage) -> None:
+        start, flight = _start_of(sent), sent.flight
+        self.checker = checked_past(start)
+        self._world = World.at(self.checker.history, time_us=start.time_us, watcher=self.checker)
+        self._name, self._is_whiteboard = start.naming.name, start.network.is_whiteboard
+        self._moments = [moment_of(self._world)]
+        self.texts: list[str] = []
+        self.opening = f"{capitalized(sent.words)} is on its way."
+        self._lose(sent)
+        ends = flight.source, flight.target
+        is_response = isinstance(flight.message, _VOTE_RESPONSES + _LOG_RESPONSES)
+        sender, receiver = ends[::-1] if is_response else ends
+        if command := sent.command:
+            self.outcome = self._repeat_command(command)
+        elif isinstance(flight.message, OF_LEADER + _LOG_RESPONSES):
+            self.outcome = self._repeat_copy(sender, receiver)
+        elif isinstance(flight.message, messages.TimeoutNowRequest):
+            self.outcome = self._await_transfer(sender, receiver)
+        else:
+            self.outcome = self._repeat_vote_request(sender, receiver)
+        self.stops = [Cursor(at.branch, at.count, at.time_us) for at in self._moments]
+
+    def _end_scene(self, opening: str) -> None:
+        """Make a scene of the events since the previous one, if there are any. Its text adds their effects."""
+        before, after = self._moments[-1], moment_of(self._world)
+        if after.count > before.count:
+            self.texts.append(move_text(before, after, is_decisive=False, opening=opening))
+            self._moments.append(after)
+
+    def _lose(self, sent: SentMessage) -> None:
+        world = self._world
+        flight = world.flights[sent.flight.id]
+        if not isinstance(flight, HeldFlight):
+            world.run_until_before((max(world.time_us, flight.since_us) + flight.due_us) // 2)
+        perform(world, acts.Drop(selector_of(flight)))
+        self._end_scene(f"{sent.words} is lost")
+        world.finish_move()
+        self._end_scene("the other messages travel on")
+
+    def _arrives(self, record: Record, sender: int, receiver: int) -> bool:
+        """Return whether a message that was sent after the last scene arrives in this event."""
+        if not isinstance(record.event, Delivered):
+            return False
+        flight = record.event.flight
+        is_later = flight.cause >= self._moments[-1].count
+        return is_later and (flight.source, flight.target) == (sender, receiver)
+
+    def _has_role(self, server: int, role: type) -> bool:
+        host = self._world.hosts[server]
+        return host.is_up and isinstance(host.server.role, role)
+
+    def _obstacle(self, sender: int, receiver: int) -> str:
+        """Return why no retry can succeed, or an empty text."""
+        world, name = self._world, self._name
+        for source, target in ((sender, receiver), (receiver, sender)):
+            if not world.hosts[source].is_up:
+                return f"No retry can succeed while {name(source)} is not running."
+            if world.network.is_cut(source, target):
+                return f"No retry can succeed while the link from {name(source)} to {name(target)} is cut."
+        return ""
+
+    def _repeat_copy(self, leader: int, follower: int) -> str:
+        world, sender, receiver = self._world, self._name(leader), self._name(follower)
+        if obstacle := self._obstacle(leader, follower):
+            return obstacle
+        last_index = world.hosts[leader].server.log.last_index
+
+        def is_confirmed() -> bool:
+            return world.hosts[leader].server.as_leader.match_index.get(follower, 0) >= last_index
+
+        def is_settled(record: Record) -> bool:
+            is_deposed = not self._has_role(leader, Leader)
+            return is_deposed or (self._arrives(record, follower, leader) and is_confirmed())
+
+        if not self._has_role(leader, Leader):
+            return f"{sender} is no longer the leader, so it does not repeat its request."
+        if self._is_whiteboard:
+            play_move(world, acts.Copy(leader, (follower,)))
+        else:
+            run_to(world, is_settled)
+        if self._has_repeated(leader, follower):
+            self._end_scene(f"{sender} gets no response, and sends {receiver} another request")
+        else:
+            self._end_scene("the cluster continues")
+        if not self._has_role(leader, Leader):
+            return f"{sender} has stepped down all the same, and sends no more entries."
+        if not is_confirmed():
+            return f"{receiver} has not confirmed the log of {sender} yet."
+        if not last_index:
+            return (
+                f"The next heartbeat has reached {receiver} in time, so {sender} stays the leader."
+            )
+        return f"{ONLY_TIME} {receiver} has confirmed the log of {sender} up to entry {last_index}."
+
+    def _has_repeated(self, sender: int, receiver: int) -> bool:
+        """Return whether a server has sent another one a request since the last scene."""
+        return any(
+            (flight.source, flight.target) == (sender, receiver)
+            and isinstance(flight.message, OF_LEADER + messages.VOTE_REQUESTS)
+            for record in self._world.branch.records(self._moments[-1].count)
+            for flight in record.flights
+        )
+
+    def _repeat_vote_request(self, candidate: int, voter: int) -> str:
+        world, sender, receiver = self._world, self._name(candidate), self._name(voter)
+        term = world.hosts[candidate].server.current_term
+        if not self._is_whiteboard:
+            run_to(world, lambda _: self._leader_since(term))
+            self._end_scene("the election continues")
+        elif self._has_role(candidate, Candidate):
+            if obstacle := self._obstacle(candidate, voter):
+                return obstacle
+            play_move(world, acts.ReachVoters(candidate, (voter,)))
+            self._end_scene(f"{sender} gets no response, and asks {receiver} again")
+            if self._has_role(candidate, Leader):
+                return f"{ONLY_TIME} {sender} has asked again, and is the leader."
+            return f"{ONLY_TIME} {receiver} has responded now, but {sender} has no majority."
+        winner = self._leader_since(term)
+        if not winner:
+            return f"{sender} has not won. The cluster needs another election."
+        if winner == candidate and world.hosts[winner].server.current_term == term:
+            return f"{sender} has won all the same. It needs the votes of a majority, not of all servers."
+        return f"Despite the loss, the cluster has a leader: {self._name(winner)}."
+
+    def _leader_since(self, term: int) -> int:
+        """Return the leader of this or a later term, or 0."""
+        leader = leader_of(self._world.hosts)
+        return leader.id if leader and leader.server.current_term >= term else 0
+
+    def _await_transfer(self, leader: int, successor: int) -> str:
+        world = self._world
+        until_us = world.time_us + 2 * world.settings.election_timeout_us[1]
+        run_to(world, lambda _: self._has_role(successor, Leader) or world.time_us >= until_us)
+        self._end_scene("the cluster continues")
+        if self._has_role(successor, Leader):
+            return f"{ONLY_TIME} {self._name(successor)} is the leader."
+        return f"{self._name(successor)} has not taken over from {self._name(leader)}."
+
+    def _repeat_command(self, command: Command) -> str:
+        world, client = self._world, self._name(command.client)
+
+        def is_answered() -> bool:
+            operation = world.clients[command.client].operation
+            return operation is None or operation.command != command
+
+        operation = world.clients[command.client].operation
+        if operation is None or is_answered():
+            return f"The loss has no effect, because {client} already has a response."
+        again = f"{client} gets no response, and sends the same request again"
+        if not self._is_whiteboard:
+            run_to(
+                world,
+                lambda record: record.part == command.client and (record.flights or is_answered()),
+            )
+            self._end_scene("another response arrives" if is_answered() else again)
+            if not is_answered():
+                run_to(world, lambda _: is_answered())
+                self._end_scene(f"{client} waits for the response")
+        elif (
+            server := operation.asked
+            if self._has_role(operation.asked, Leader)
+            else self._leader_since(0)
+        ):
+            play_move(world, acts.Wake(-command.client, server))
+            self._end_scene(again)
+            if not is_answered():
+                copy_to_all(world, server)
+                self._end_scene("")
+        if not is_answered():
+            return f"{client} still waits. A retry helps only at a leader that reaches a majority."
+        return self._answered(command)
+
+    def _answered(self, command: Command) -> str:
+        """Say that a client has its response, and how often the leader has executed the command."""
+        answered = f"{self._name(command.client)} has a response now"
+        leader = leader_of(self._world.hosts)
+        if leader is None or not (entries := entries_with(command, leader)):
+            return f"{ONLY_TIME} {answered}."
+        applied = {entry.index for entry in entries if entry.index <= leader.server.last_applied}
+        executed = applied.difference(skipped_indexes(self._moments[-1], leader))
+        if len(executed) > 1:
+            return f"{answered}, but the command was executed {len(executed)} times."
+        if executed != applied:
+            return f"{answered}. {self._name(leader.id)} recognized the repeated request, and executed it only once."
+        return f"{ONLY_TIME} {answered}{', and the command was executed once' if executed else ''}."
+
+
+def _start_of(sent: SentMessage) -> Moment:
+    """Return the position at which a message sets out, or the one after the last action on its way."""
+    flight, end = sent.flight, sent.end
+    arrival = min(end.count, end.branch.ending_of(flight.id) or end.count)
+    on_way = (
+        at
+        for at in end.branch.act_numbers(flight.cause, arrival)
+        if flight.id in end.branch.flights(at + 1)
+    )
+    count = max(on_way, default=flight.cause) + 1
+    # The records that note the effects of an action belong to it.
+    while count < arrival and isinstance(end.branch[count].event, Noted):
+        count += 1
+    return attrs.evolve(end, count=count, time_us=end.branch.time_at(count))

@@ -1,0 +1,121 @@
+"""The questions “What if a message is lost?” and “What if there is another number of servers?”."""
+
+from functools import partial
+
+import attrs
+
+from raftviz.core.session.detour import Detour, checked_past
+from raftviz.core.session.moves import last_move
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy, Staging
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
+    current_settings,
+    fresh_cluster,
+    size_sentence,
+)
+from raftviz.teaching.lessons.slides.what_if.lost_message import MessageLoss
+from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage, losable_messages
+from raftviz.tools.experiments.sweep import scenario_at
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.vote_stories import story_details
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
+from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
+
+NO_MESSAGE = "No message can be lost, because no server can reach another one."
+
+_SIZES = ("One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
+"""The digit of each choice is its number of servers."""
+
+_MOST_KINDS = 6
+
+
+def lost_message(context: AppContext, show: SlideShow) -> WhatIfOffer:
+    """Offer the nearest message of each kind, and then all others."""
+    return WhatIfOffer("Lost message…", partial(_message_offers, context, show))
+
+
+def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
+    """Offer clusters of one to nine servers."""
+    sizes = [
+        WhatIfOffer(word, partial(_show_cluster, context, show, servers))
+        for servers, word in enumerate(_SIZES, 1)
+    ]
+    return WhatIfOffer("Number of servers…", lambda: sizes)
+
+
+def _position(context: AppContext, show: SlideShow) -> Moment:
+    """Return the displayed position. Sliders show none, so they get a cluster with their settings."""
+    run = show.shown.run if show.shown else None
+    if run and (story := run.current.story) and not show.detours.current:
+        settings = scenario_at(story, run.current.slider_positions or story.start).settings
+        return fresh_cluster(settings, settings.servers, is_whiteboard=False)
+    return context.session.session.moment
+
+
+def _secrecy(context: AppContext, show: SlideShow) -> Secrecy:
+    """Hide what the slide has not introduced, but not what only its open question hides."""
+    known, run = context.session.session.spoilers.secrecy, show.shown.run if show.shown else None
+    details = story_details(run) if run and known.hides_conclusions else known.details
+    return Secrecy(
+        hides_terms=known.hides_terms,
+        details=details | {"other_servers"},
+        withheld=known.withheld,
+        staging=Staging(hides_moves=True),
+        is_slide=True,
+    )
+
+
+def _stretch(show: SlideShow, now: Moment) -> tuple[int, Moment]:
+    """Return the first event that the slide is about, and its end. Later events could answer a question."""
+    slide = show.shown
+    if slide is None or slide.session.history is not now.history:
+        return 0, now
+    first, last = slide.stops[0].cursor, slide.stops[-1].cursor
+    move = last_move(Moment(now.history, first.branch, first.count, int(first.time_us)))
+    is_ahead = slide.run is None and last.branch is now.branch and last.count > now.count
+    end = attrs.evolve(now, count=last.count, time_us=int(last.time_us)) if is_ahead else now
+    return move.first if move else first.count, end
+
+
+def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] | None:
+    now = _position(context, show)
+    nearest: dict[str, WhatIfOffer] = {}
+    others = []
+    for sent in losable_messages(now, *_stretch(show, now)):
+        offer = WhatIfOffer(sent.title, partial(_lose, context, show, sent))
+        if sent.kind in nearest or len(nearest) == _MOST_KINDS:
+            others.append(offer)
+        else:
+            nearest[sent.kind] = offer
+    if not nearest:
+        show.detours.refused.emit(NO_MESSAGE)
+        return None
+    others.sort(key=lambda offer: offer.title)
+    more = [WhatIfOffer("Another…", lambda: others)] if others else []
+    return [*nearest.values(), *more]
+
+
+def _lose(context: AppContext, show: SlideShow, sent: SentMessage) -> None:
+    loss, secrecy = MessageLoss(sent), _secrecy(context, show)
+    if sent.kind == "Heartbeat":
+        secrecy = attrs.evolve(secrecy, details=secrecy.details | {"heartbeats"})
+    run = ContinuationSession(loss.checker, loss.stops, loss.texts, secrecy)
+    show.detours.tell(
+        WhatIfStory(run, loss.opening, loss.outcome), f"What if {sent.words} is lost?"
+    )
+
+
+def _show_cluster(context: AppContext, show: SlideShow, servers: int) -> None:
+    now, secrecy = _position(context, show), _secrecy(context, show)
+    fresh = fresh_cluster(current_settings(now), servers, is_whiteboard=now.network.is_whiteboard)
+    checker = checked_past(fresh)
+    session = Session(checker.history, checker)
+    session.restore_cursor(Cursor(session.branch, fresh.count, fresh.time_us))
+    session.spoilers.of_lesson = lambda: attrs.evolve(secrecy, details=secrecy.details | {"roles"})
+    title = f"What if the cluster has {counted(servers, 'server')}?"
+    show.detours.show(Detour(session), title, size_sentence(servers))
