@@ -161,6 +161,7 @@ class MainWindow(WindowParts):
         self.class_plans.opened.connect(lambda: list_slides(self.context))
         self.class_plans.changed.connect(self.update_actions)
         self.class_plans.opened.connect(self._show_stops)
+        self.class_plans.changed.connect(self._add_demo_bar)
         self.lessons.active.view.directed.connect(self._show_for_lesson)
         self.lessons.steps.difference_wanted.connect(self.compare.show_difference)
         self.controller.branch_opened.connect(self.mode_hint.show_new_branch)
@@ -172,6 +173,13 @@ class MainWindow(WindowParts):
         )
         self.compare.closed.connect(self.layouts.follow)
         self.compare.closed.connect(self.canvas.setFocus)
+
+    def _add_demo_bar(self) -> None:
+        if self.class_plans.is_presenting:
+            from raftviz.ui.shell.presenter.demo_bar import DemoBar
+
+            self.class_plans.changed.disconnect(self._add_demo_bar)
+            DemoBar(self)
 
     def _show_stops(self) -> None:
         from raftviz.ui.shell.presenter.picture_cover import PictureCover

@@ -27,7 +27,7 @@ from tests.ui.teaching.classes.class_window import (
     type_at,
 )
 from tests.ui.teaching.classes.log_slides import add_and_open, logs
-from tests.ui.teaching.classes.what_if_bar import click, offered, present
+from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
 from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow
@@ -89,8 +89,8 @@ class TestOnOneScreen:
     def test_buttons_below_the_picture_lead_to_an_action(self, person: Person) -> None:
         present_part_c(person)
         click(person, "what-if")
-        for text in ("S2…", "A partition cuts S2 off…", "alone"):
-            next(button for button in offered(person.window) if button.text() == text).click()
+        for text in ("An action…", "One server…", "S2…", "A partition cuts S2 off…", "alone"):
+            choose(person.window, text)
             assert QApplication.activePopupWidget() is None
             QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
         assert (2,) in map(tuple, person.state.network.groups)

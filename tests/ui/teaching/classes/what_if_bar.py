@@ -1,5 +1,6 @@
 """Presents a slide, and operates the buttons with which a teacher tries an action."""
 
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from raftviz.teaching.lessons.catalog import shipped_folder
@@ -22,6 +23,13 @@ def offered(widget: QWidget) -> list[QPushButton]:
     """Return the buttons with which the teacher chooses an action."""
     rows = (bar.choices for bar in widget.window().findChildren(WhatIfBar) if bar.isVisible())
     return [button for row in rows if row for button in row.findChildren(QPushButton)]
+
+
+def choose(widget: QWidget, *titles: str) -> None:
+    """Type the digit of each of these choices."""
+    for title in titles:
+        digits = {button.text()[1:].strip(): button.text()[0] for button in offered(widget)}
+        QTest.keyClick(widget.window().focusWidget() or widget, digits[title])
 
 
 def click(person: Person, button: str) -> None:

@@ -57,11 +57,12 @@ class MessageLoss:
             self.outcome = self._repeat_vote_request(sender, receiver)
         self.stops = [Cursor(at.branch, at.count, at.time_us) for at in self._moments]
 
-    def _end_scene(self, opening: str) -> None:
-        """Make a scene of the events since the previous one, if there are any. Its text adds their effects."""
+    def _end_scene(self, opening: str, *, tells_effects: bool = True) -> None:
+        """Make a scene of the events since the previous one, if there are any."""
         before, after = self._moments[-1], moment_of(self._world)
         if after.count > before.count:
-            self.texts.append(move_text(before, after, is_decisive=False, opening=opening))
+            text = move_text(before, after, is_decisive=False, opening=opening)
+            self.texts.append(text if tells_effects else f"{capitalized(opening)}.")
             self._moments.append(after)
 
     def _lose(self, sent: SentMessage) -> None:
@@ -70,9 +71,11 @@ class MessageLoss:
         if not isinstance(flight, HeldFlight):
             world.run_until_before((max(world.time_us, flight.since_us) + flight.due_us) // 2)
         perform(world, acts.Drop(selector_of(flight)))
-        self._end_scene(f"{sent.words} is lost")
+        self._end_scene(f"{sent.words} is lost", tells_effects=False)
         world.finish_move()
-        self._end_scene("the other messages travel on")
+        # The words for a win name all voters, even one whose response was lost.
+        is_vote = isinstance(flight.message, _VOTE_RESPONSES)
+        self._end_scene("the other messages travel on", tells_effects=not is_vote)
 
     def _arrives(self, record: Record, sender: int, receiver: int) -> bool:
         """Return whether a message that was sent after the last scene arrives in this event."""
@@ -120,7 +123,7 @@ class MessageLoss:
         else:
             self._end_scene("the cluster continues")
         if not self._has_role(leader, Leader):
-            return f"{sender} has stepped down all the same, and sends no more entries."
+            return f"{sender} has stepped down, and sends no more entries."
         if not is_confirmed():
             return f"{receiver} has not confirmed the log of {sender} yet."
         if not last_index:
@@ -143,7 +146,7 @@ class MessageLoss:
         term = world.hosts[candidate].server.current_term
         if not self._is_whiteboard:
             run_to(world, lambda _: self._leader_since(term))
-            self._end_scene("the election continues")
+            self._end_scene("the election continues", tells_effects=False)
         elif self._has_role(candidate, Candidate):
             if obstacle := self._obstacle(candidate, voter):
                 return obstacle
@@ -151,7 +154,7 @@ class MessageLoss:
             self._end_scene(f"{sender} gets no response, and asks {receiver} again")
             if self._has_role(candidate, Leader):
                 return f"{ONLY_TIME} {sender} has asked again, and is the leader."
-            return f"{ONLY_TIME} {receiver} has responded now, but {sender} has no majority."
+            return f"The retry has replaced the lost message, but {sender} still has no majority."
         winner = self._leader_since(term)
         if not winner:
             return f"{sender} has not won. The cluster needs another election."
@@ -210,7 +213,7 @@ class MessageLoss:
     def _answered(self, command: Command) -> str:
         """Say that a client has its response, and how often the leader has executed the command."""
         answered = f"{self._name(command.client)} has a response now"
-        leader = leader_of(self._world.hosts)
+        leader = self._world.hosts.get(self._world.clients[command.client].leader)
         if leader is None or not (entries := entries_with(command, leader)):
             return f"{ONLY_TIME} {answered}."
         applied = {entry.index for entry in entries if entry.index <= leader.server.last_applied}

@@ -10,7 +10,7 @@ from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import next_request
 from raftviz.core.sim.actions.targets import KIND_WORDS, is_of_kind, leader_of
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Lost
+from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
@@ -25,6 +25,8 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
 
 _MOST_EVENTS = 300
 """How many events before and after the displayed position are searched."""
+
+HEARTBEAT_RESPONSE = "Heartbeat response"
 
 _TITLES = {
     "RequestVoteResponse": "Vote response",
@@ -56,7 +58,7 @@ class SentMessage:
 
     @property
     def kind(self) -> str:
-        """The name of the message's type, or “Heartbeat”, or “Ticket”."""
+        """The name of the message's type, or a closer one, such as “Heartbeat” or “Ticket”."""
         message, command = self.flight.message, self.command
         if (
             isinstance(message, messages.ClientResponse)
@@ -64,7 +66,17 @@ class SentMessage:
             and ticket_holder(command.text, message.result)
         ):
             return "Ticket"
+        if isinstance(message, messages.AppendEntriesResponse) and message.success:
+            event = self.end.branch[self.flight.cause].event
+            if isinstance(event, Delivered) and is_of_kind(event.flight.message, "Heartbeat"):
+                return HEARTBEAT_RESPONSE
         return "Heartbeat" if is_of_kind(message, "Heartbeat") else messages.message_name(message)
+
+    @property
+    def is_minor(self) -> bool:
+        """Whether a class hardly notices the message: a routine response, or a vote while terms are hidden."""
+        is_early_vote = "Vote" in self.kind and not self.end.secrecy.shows_terms
+        return is_early_vote or self.kind == HEARTBEAT_RESPONSE
 
     @property
     def title(self) -> str:
@@ -76,8 +88,7 @@ class SentMessage:
     def words(self) -> str:
         """The message in a sentence, such as “the heartbeat from S1 to S2”."""
         source, target = map(self.end.naming.name, (self.flight.source, self.flight.target))
-        has_client = min(self.flight.source, self.flight.target) < 0 and self.kind != "NotLeader"
-        noun = _TITLES.get(self.kind, self.kind).lower() if has_client else KIND_WORDS[self.kind]
+        noun = KIND_WORDS.get(self.kind, self.kind.lower()).removeprefix("client ")
         return f"the {noun} from {source} to {target}"
 
 
@@ -107,10 +118,12 @@ def _sent(end: Moment, first: int, last: int) -> Iterator[SentMessage]:
     records = [*end.branch.records(first, last)]
     lost = {record.ended for record in records if isinstance(record.event, Lost)}
     for number, record in enumerate(records, first):
+        hosts = end.history.hosts_at(end.branch, number + 1) if record.flights else {}
         for flight in record.flights:
             sent = SentMessage(flight, end)
             arrives = flight.lost_us is None and flight.id not in lost
-            if flight.cause == number and arrives and (flight.target > 0 or sent.command):
+            is_awaited = hosts[flight.target].is_up if flight.target > 0 else sent.command
+            if flight.cause == number and arrives and is_awaited:
                 yield sent
 
 
@@ -126,4 +139,4 @@ def _after_write(now: Moment) -> Moment:
             copy_to_all(world, leader.id)
         elif client in world.clients:
             run_to(world, lambda _: world.clients[client].operation is None)
-    return moment_of(world)
+    return attrs.evolve(moment_of(world), secrecy=now.secrecy)

@@ -88,11 +88,12 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] |
     others = []
     for sent in losable_messages(now, *_stretch(show, now)):
         offer = WhatIfOffer(sent.title, partial(_lose, context, show, sent))
-        if sent.kind in nearest or len(nearest) == _MOST_KINDS:
+        is_minor = sent.is_minor and sent.flight not in now.state.flights.values()
+        if is_minor or sent.kind in nearest or len(nearest) == _MOST_KINDS:
             others.append(offer)
         else:
             nearest[sent.kind] = offer
-    if not nearest:
+    if not (nearest or others):
         show.detours.refused.emit(NO_MESSAGE)
         return None
     others.sort(key=lambda offer: offer.title)
@@ -102,7 +103,7 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] |
 
 def _lose(context: AppContext, show: SlideShow, sent: SentMessage) -> None:
     loss, secrecy = MessageLoss(sent), _secrecy(context, show)
-    if sent.kind == "Heartbeat":
+    if sent.kind.startswith("Heartbeat"):
         secrecy = attrs.evolve(secrecy, details=secrecy.details | {"heartbeats"})
     run = ContinuationSession(loss.checker, loss.stops, loss.texts, secrecy)
     show.detours.tell(
