@@ -36,6 +36,9 @@ _QUESTIONS = {
     d.LEAD: "Do you become the <leader>?",
     d.STEP_DOWN: "Do you step down?",
     d.SAVE: "Must you write to your disk before you respond?",
+    d.EXECUTE: "Do you execute this command?",
+    d.READ: "Do you answer the read now?",
+    d.KEEP: "Which entries stay in your log?",
 }
 
 _NO_AND_YES = {
@@ -44,6 +47,9 @@ _NO_AND_YES = {
     d.LEAD: ("No, I stay a <candidate>", "Yes, I lead"),
     d.STEP_DOWN: ("No, I lead <term> {term}", "Yes, I become a <follower>"),
     d.SAVE: ("No, I respond at once", "Yes, I write first"),
+    d.EXECUTE: ("No, I skip it", "Yes, I execute it"),
+    d.READ: ("No, I wait", "Yes, I answer"),
+    d.KEEP: ("No entry", "The entries after the snapshot"),
 }
 
 _MOST_NAMED = 3
@@ -105,7 +111,7 @@ def message_text(flight: Flight, decision: str, receiver: Server) -> Phrase:
     return about_message(_message_sentences(flight, decision, receiver), flight.id)
 
 
-def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phrase:
+def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phrase:  # noqa: PLR0911 - one return per message
     sender, message = mention(flight.source), flight.message
     match message:
         case AppendEntriesRequest(term=term) if d.has_no_entries(message, receiver):
@@ -136,8 +142,19 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
                 again=again,
                 term=term,
             )
+        case messages.InstallSnapshotRequest():
+            return say(
+                "{sender}, the <leader> of <term> {term}, sends a snapshot. "
+                "Its last entry has index {index} and term {last_term}.",
+                sender=sender,
+                term=message.term,
+                index=message.last_included_index,
+                last_term=message.last_included_term,
+            )
         case AppendEntriesRequest():
-            return _entries_text(sender, message, names_commit=decision in (d.COMMIT, ""))
+            return _entries_text(
+                sender, message, names_commit=decision in (d.COMMIT, d.EXECUTE, "")
+            )
         case messages.AppendEntriesResponse(term=term, success=True, match_index=index):
             stored = (
                 say("confirms your log up to {index:entry}", index=index)
@@ -214,7 +231,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     has_entries = not d.has_no_entries(decision.flight.message, me)
     if has_entries and decision.name in (d.VOTE, d.SAVE):
         facts.append(_last_entry_text(me))
-    elif has_entries and decision.name in (d.ACCEPT, d.DELETE, d.COMMIT):
+    elif has_entries and decision.name in (d.ACCEPT, d.DELETE, d.COMMIT, d.KEEP):
         message = decision.flight.message
         brings_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
         facts.append(_terms_text(me, is_past=brings_entries and decision.name == d.COMMIT))
@@ -244,11 +261,22 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
                 _copies_text(me.id, role),
             )
         )
+    if decision.name == d.READ:
+        facts.append(_size_text(decision.members, servers))
     return *facts, *premises(decision)
 
 
 def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
-    """Return what the server has already decided about the message. No picture shows this."""
+    """Return what the server has already decided about the message, and its sessions or its waiting read.
+
+    No picture shows this.
+    """
+    if decision.execution:
+        return _session_facts(decision.execution)
+    if decision.read:
+        return _read_facts(decision.read, decision.flight.source)
+    if decision.name == d.KEEP:
+        return (say("You install the snapshot."),)
     is_leader = isinstance(decision.server.role, Leader)
     if decision.name == d.DELETE or (decision.name == d.COMMIT and not is_leader):
         return (say("You accept the request."),)
@@ -259,9 +287,51 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
     return ()
 
 
+def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
+    command = due.command
+    entry = say(
+        "You now apply {index:entry} ({command}), which is request {serial} of {client}.",
+        index=due.index,
+        command=command_words(command.text),
+        serial=command.serial,
+        client=_session_name(command.session_key),
+    )
+    if not due.sessions:
+        return entry, say("Your table of sessions is empty.")
+    named = sorted(due.sessions, key=lambda key: key != command.session_key)[:_MOST_NAMED]
+    rows = (
+        f"request {due.sessions[key]} of {_session_name(key)}" for key in sorted(named, key=abs)
+    )
+    more = ", and others" * (len(due.sessions) > len(named))
+    return entry, say("Your table of sessions has {rows}.", rows=", ".join(rows) + more)
+
+
+def _session_name(key: int) -> str:
+    return f"session {key}" if key > 0 else f"client {-key}"
+
+
+def _read_facts(read: d.WaitingRead, sender: int) -> tuple[Phrase, ...]:
+    return (
+        say(
+            "A read waits with the read index {index}. After this response, your last applied index is {applied}.",
+            index=read.pending.index,
+            applied=read.applied,
+        ),
+        say(
+            "So far, {servers} responded to requests that you sent after the read arrived.",
+            servers=mentions(read.confirmed) if read.confirmed else "no follower",
+        ),
+        say(
+            "Now {sender} responds to a request that you sent {when} the read arrived.",
+            sender=mention(sender),
+            when="after" if read.is_fresh else "before",
+        ),
+    )
+
+
 def unseen_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     """Return those of the ``known_facts`` that the picture does not show."""
-    counts = decision.name in (d.LEAD, d.COMMIT)
+    counts = decision.name in (d.LEAD, d.COMMIT, d.READ)
     members = _members_text(decision.members, servers) if counts else None
     return (members, *premises(decision)) if members else premises(decision)
 

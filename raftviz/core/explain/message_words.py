@@ -122,7 +122,8 @@ def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         words = _stored(message.match_index) if message.match_index else _HEARD
     if isinstance(message, raft.AppendEntriesRequest) and (
-        decision in ("commit", "") or (decision == "save" and tells_of_commit(moment, flight))
+        decision in ("commit", "execute", "")
+        or (decision == "save" and tells_of_commit(moment, flight))
     ):
         values += (f"leaderCommit: {message.leader_commit}",)
     return replace(words, values=values, is_routine=False)

@@ -36,9 +36,16 @@ def log_matching(context: CheckContext) -> Breach | None:
     the logs are then equal up to this entry. Only a new entry can violate the property. So each new
     entry is compared with the first entry that had the same index and term.
     """
-    log, facts = context.new.log, context.facts
-    previous = log.term_at(context.last_common_index)
-    for entry in log.slice_with_compacted(context.last_common_index + 1, log.last_index):
+    log, facts, unchanged = context.new.log, context.facts, context.last_common_index
+    if log.snapshot_term and context.old.log.term_at(log.snapshot_index) not in (
+        None,
+        0,
+        log.snapshot_term,
+    ):
+        # Entries that stay after a conflicting snapshot count as new.
+        unchanged = min(unchanged, log.snapshot_index)
+    previous = log.term_at(unchanged)
+    for entry in log.slice_with_compacted(unchanged + 1, log.last_index):
         if previous is None:  # the term of the previous entry is unknown
             previous = log.term_at(entry.index - 1)
         if previous is None:

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.commit_history import CommitHistory
-from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, LEAD, STEP_DOWN, VOTE
+from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, KEEP, LEAD, STEP_DOWN, VOTE
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import History, Moment, State
 from raftviz.core.sim.host import Disk, Host
@@ -17,7 +17,12 @@ from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.partial_state import LATER_ENTRIES, OF_HOST, UNKNOWN_COMMAND, PartlyKnownHost
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    InstallSnapshotRequest,
+    RequestVoteRequest,
+)
 from raftviz.raft.server import Leader, Persistent, Server
 
 LAST, PREVIOUS = Command("last"), Command("…")
@@ -54,6 +59,8 @@ def as_seen(moment: Moment) -> Moment:
     history.root.begin_with(flights)
     details = USUAL_DETAILS | (secrecy.details & {"disks", "snapshots"})
     details -= secrecy.withheld & _NEEDLESS.get(secrecy.viewpoint.decision, frozenset())
+    if secrecy.viewpoint.decision == KEEP:
+        details |= {"snapshots"}
     if not secrecy.viewpoint.decision:
         details |= secrecy.details & secrecy.given
     return Moment(history, history.root, 0, now, attrs.evolve(secrecy, details=details))
@@ -91,6 +98,10 @@ def _other(number: int, me: Server, flight: Flight | None) -> Host:
     elif isinstance(message, AppendEntriesRequest):
         log = _ending(message.prev_log_index, message.prev_log_term, PREVIOUS)
         server = replace(server, log=log.append(message.entries), role=Leader({}, {}, {}))
+        unknown -= {"log", "role"}
+    elif isinstance(message, InstallSnapshotRequest):
+        log = Log((), message.last_included_index, message.last_included_term)
+        server = replace(server, log=log, role=Leader({}, {}, {}))
         unknown -= {"log", "role"}
     elif isinstance(me.role, Leader):
         match = me.role.match_index.get(number, 0)

@@ -15,12 +15,14 @@ FLIGHT = f"machine=seats {CLUSTER}"
 """The settings of *Practice*."""
 
 _REQUEST = re.compile(r"^( *)request \S+ to (S\d+).*$", re.MULTILINE)
+_OF_CLIENT = re.compile(r'request "(append|get) x[^"]*" (to S\d+ from C(\d+))')
 
 
 def with_passengers(lesson: str) -> str:
     """Return a lesson in which each statement ``request`` books a seat for the next passenger.
 
     Rounds and puzzles are drawn with assignments, because stored tests and exams must keep their commands.
+    In the rounds about clients and reads, each client remains one passenger.
     """
     numbers = count()
 
@@ -28,7 +30,11 @@ def with_passengers(lesson: str) -> str:
         number = next(numbers)
         return f'{request[1]}request "{booking(number)}" to {request[2]} from C{number + 1}'
 
-    return _REQUEST.sub(book, lesson)
+    def book_or_read(request: re.Match[str]) -> str:
+        command = "get" if request[1] == "get" else booking(int(request[3]) - 1)
+        return f'request "{command}" {request[2]}'
+
+    return _OF_CLIENT.sub(book_or_read, _REQUEST.sub(book, lesson))
 
 
 def round_lesson(drawn: Round, title: str = "Practice", text: str = "") -> str:
@@ -61,7 +67,7 @@ def round_step(
     """
     statements = f'branch "{branch}" from "{start}"', *drawn.statements
     text = "Make the decision that Raft would make."
-    if members := drawn.decision.server.log.configuration:
+    if (members := drawn.decision.server.log.configuration) and not members.outgoing:
         text = (
             f"The cluster has been reduced to {names(sorted(members.voters))}. "
             f"The entries “joint” and “config” record this change. {text}"

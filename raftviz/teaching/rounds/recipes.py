@@ -21,6 +21,28 @@ _B_IS_OLDER = "reboot b; elect a with me c; write a; copy a -> me c; elect b"
 _FIGURE_8 = "elect b with me a d; write b; crash b; elect me with a c; copy me -> a c up to +0"
 _OLD_ENTRY = f"lead me; write me; {_FIGURE_8}"
 _OLD_ENTRIES = f"lead me; write me; write me; {_FIGURE_8}"
+_ALL_APPLY = "copy a -> me b c d; copy a -> me b c d"
+_P_IS_SERVED = "begin me; p asks me; copy me -> a b c d"
+_I_LOSE_RESULT = "p asks me; copy me -> a c but lose result"
+_A_LOSES_RESULT = f"p asks a; copy a -> me c but lose result; {_ALL_APPLY}"
+_MAJORITY_RESPONDS = "copy me -> c; copy me -> a?"
+_A_TELLS_COMMIT = "copy a -> me c; copy a -> me?"
+_B_SERVES_Q = "elect b with a d; q asks b; copy b -> a d"
+_I_TAKE_OVER = f"begin a; p asks a; {_ALL_APPLY}; q asks a; copy a -> me c; elect me with a c"
+_A_SENDS_SNAPSHOT = "compact a; copy a -> me?"
+_A_COMPACTS = f"write a; copy a -> b c; {_A_SENDS_SNAPSHOT}"
+_MY_RESPONSE_IS_LATE = f"copy a -> me but hold response; copy a -> b c up to +1; {_A_SENDS_SNAPSHOT}; release; copy a -> c"
+_A_HAS_SNAPSHOT = "lead me; write me; copy me -> a c; copy me -> a; compact a"
+_A_TAKES_OVER = (
+    "write me; copy me -> a c; reboot me; elect a with b d from the start; copy a -> me?"
+)
+_I_SHRINK = "lead me; members me -> me a b"
+_A_GROWS = (
+    "begin a; write a; copy a -> me b c d; members a -> a b c; copy a -> me b c d; "
+    "members a -> me a b c d; copy a -> me b c d up to +4; copy a -> me d"
+)
+_B_HAS_SHRUNK = "lead b; members b -> me b c; copy b -> me a c d up to +1"
+_I_CONTINUE = f"{_B_HAS_SHRUNK}; copy b -> me up to +1; elect me with a b c d; write me"
 
 RECIPES = {
     "terms": (
@@ -154,5 +176,53 @@ RECIPES = {
         Recipe(d.SAVE, d.ALL_SAVED, "lead a; elect b with d; reach b -> me but lose response; reach b -> me?", servers=3),
         Recipe(d.SAVE, d.ALL_SAVED, "lead a; write a; copy a -> me but lose response; copy a -> b c; copy a -> me?"),
         Recipe(d.SAVE, d.ALL_SAVED, "lead a; write a; write a; copy a -> me but lose response; copy a -> b c; copy a -> me?", servers=3),
+    ),
+    "clients": (
+        Recipe(d.EXECUTE, d.NEW_REQUEST, f"{_P_IS_SERVED}; p asks me; {_MAJORITY_RESPONDS}", servers=3),
+        Recipe(d.EXECUTE, d.NEW_REQUEST, f"begin a; p asks a; {_ALL_APPLY}; q asks a; {_A_TELLS_COMMIT}", servers=3),
+        Recipe(d.EXECUTE, d.NEW_REQUEST, f"{_P_IS_SERVED}; q asks me; p asks me; copy me -> a c; q asks me; {_MAJORITY_RESPONDS}"),
+        Recipe(d.EXECUTE, d.NEW_REQUEST, f"begin a; p asks a; {_ALL_APPLY}; p asks a; {_ALL_APPLY}; q asks a; {_A_TELLS_COMMIT}"),
+        Recipe(d.EXECUTE, d.NEW_REQUEST, f"begin a; p asks a; {_ALL_APPLY}; p asks a; elect me with b c; p retries me; copy me -> c; copy me -> b?", servers=3),
+        Recipe(d.EXECUTE, d.REPEATED_REQUEST, f"{_P_IS_SERVED}; {_I_LOSE_RESULT}; p retries me; {_MAJORITY_RESPONDS}", servers=3),
+        Recipe(d.EXECUTE, d.REPEATED_REQUEST, f"begin a; {_A_LOSES_RESULT}; elect me with a c; p retries me; {_MAJORITY_RESPONDS}", servers=3),
+        Recipe(d.EXECUTE, d.REPEATED_REQUEST, f"begin a; {_A_LOSES_RESULT}; q asks a; {_ALL_APPLY}; p retries a; {_A_TELLS_COMMIT}"),
+        Recipe(d.EXECUTE, d.REPEATED_REQUEST, f"{_P_IS_SERVED}; {_I_LOSE_RESULT}; elect a with me c; p retries a; {_A_TELLS_COMMIT}", servers=3),
+        Recipe(d.EXECUTE, d.REPEATED_REQUEST, f"begin me; {_I_LOSE_RESULT}; q asks me; copy me -> a c; compact me; p retries me; {_MAJORITY_RESPONDS}"),
+    ),
+    "reads": (
+        Recipe(d.READ, d.READ_CONFIRMED, f"{_P_IS_SERVED}; p reads me; {_MAJORITY_RESPONDS}", servers=3),
+        Recipe(d.READ, d.READ_CONFIRMED, f"{_P_IS_SERVED}; p reads me; {_MAJORITY_RESPONDS}; q asks me"),
+        Recipe(d.READ, d.READ_CONFIRMED, f"{_P_IS_SERVED}; q asks me; r asks me; p reads me; copy me -> c up to +1; copy me -> a up to +1?", servers=3),
+        Recipe(d.READ, d.READ_CONFIRMED, f"{_I_TAKE_OVER}; r asks me; p reads me; {_MAJORITY_RESPONDS}"),
+        Recipe(d.READ, d.READ_UNCONFIRMED, f"{_P_IS_SERVED}; {_B_SERVES_Q}; q reads me; copy me -> c?"),
+        Recipe(d.READ, d.READ_UNCONFIRMED, f"{_P_IS_SERVED}; {_B_SERVES_Q}; q reads me; copy me -> c; copy me -> c?"),
+        Recipe(d.READ, d.READ_UNCONFIRMED, f"{_P_IS_SERVED}; copy me -> a?; {_B_SERVES_Q}; q reads me; copy me -> c", servers=3),
+        Recipe(d.READ, d.READ_UNCONFIRMED, f"{_P_IS_SERVED}; r asks me; copy me -> b d; copy me -> a?; {_B_SERVES_Q}; q reads me; copy me -> c"),
+        Recipe(d.READ, d.READ_BEHIND, f"{_I_TAKE_OVER}; q reads me; {_MAJORITY_RESPONDS}", servers=3),
+        Recipe(d.READ, d.READ_BEHIND, f"{_I_TAKE_OVER}; r asks me; q reads me; copy me -> c up to +2; copy me -> a?"),
+    ),
+    "snapshots": (
+        Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"lead a; write a; write a; {_MY_RESPONSE_IS_LATE}", servers=3),
+        Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"lead a; write a; write a; write a; {_MY_RESPONSE_IS_LATE}"),
+        Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"{_A_HAS_SNAPSHOT}; {_A_TAKES_OVER}", servers=3),
+        Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"{_A_HAS_SNAPSHOT}; reboot me; elect me with a b c; {_A_TAKES_OVER}", servers=3),
+        Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"{_A_HAS_SNAPSHOT}; write me; reboot me; elect me with a b c; {_A_TAKES_OVER}"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_TWO_OLD}; {_A_COMPACTS}", servers=3),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_TWO_OLD}; copy a -> me; {_A_COMPACTS}"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead d; write d; write d; write d; copy d -> me; {_A_WINS}; {_A_COMPACTS}"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead d; write d; copy d -> a; write d; write d; copy d -> me; {_A_WINS}; copy a -> me; {_A_COMPACTS}"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead me; write me; write me; write me; reboot me; elect a; {_A_WINS}; write a; {_A_COMPACTS}", servers=3),
+    ),
+    "members": (
+        Recipe(d.LEAD, d.JOINT_ENOUGH_VOTES, "lead a; members a -> me a b; copy a -> me; elect me with c; reach me -> a?"),
+        Recipe(d.LEAD, d.JOINT_ENOUGH_VOTES, f"{_A_GROWS}; elect me with a d; reach me -> b?"),
+        Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, f"{_A_GROWS}; elect me with d; reach me -> a?"),
+        Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, f"{_B_HAS_SHRUNK}; copy b -> c; elect me with d; reach me -> a?"),
+        Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, "lead a; members a -> me a b; copy a -> me; elect me with a?"),
+        Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, f"{_I_SHRINK}; {_MAJORITY_RESPONDS}"),
+        Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, "lead me; members me -> a b c; copy me -> b; copy me -> a?"),
+        Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, f"{_I_CONTINUE}; copy me -> a d; copy me -> c?"),
+        Recipe(d.COMMIT, d.JOINT_TOO_FEW_COPIES, f"{_I_SHRINK}; write me; copy me -> a?"),
+        Recipe(d.COMMIT, d.JOINT_TOO_FEW_COPIES, f"{_I_CONTINUE}; copy me -> d; copy me -> a?"),
     ),
 }  # fmt: skip

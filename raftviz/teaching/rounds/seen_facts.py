@@ -1,12 +1,17 @@
 """The comparisons and counts that a student can make in a decision."""
 
-from raftviz.core.sim.decisions.decision import OpenDecision
+from collections.abc import Callable
+
+from raftviz.core.sim.decisions.decision import DueCommand, OpenDecision, WaitingRead
+from raftviz.raft.log import Entry
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
+    InstallSnapshotRequest,
     RequestVoteRequest,
     RequestVoteResponse,
 )
+from raftviz.raft.quorum import majority
 from raftviz.raft.server import Candidate
 
 
@@ -14,11 +19,14 @@ class SeenFacts:
     """What the deciding server ``me`` sees. A gap is the message's value minus the server's value.
 
     The gaps of the logs compare the entry that a request names with the server's last entry.
-    ``votes`` and ``refusals`` include the message. ``right`` is Raft's answer.
+    ``votes`` and ``refusals`` include the message. ``right`` is Raft's answer. In joint consensus,
+    ``old`` and ``new`` are the two sets of voters.
     """
 
     def __init__(self, decision: OpenDecision, servers: int) -> None:
         self.me = me = decision.server
+        self._decision = decision
+        self.old, self.new = {*decision.members.outgoing}, {*decision.members.voters}
         self._message = message = decision.flight.message
         self.sender, self.right = decision.flight.source, decision.right
         if members := me.log.configuration:
@@ -33,6 +41,8 @@ class SeenFacts:
             index, term = message.last_log_index, message.last_log_term
         elif isinstance(message, AppendEntriesRequest):
             index, term = message.prev_log_index, message.prev_log_term
+        elif isinstance(message, InstallSnapshotRequest):
+            index, term = message.last_included_index, message.last_included_term
         self.length_gap, self.log_term_gap = index - me.log.last_index, term - me.log.last_term
         role = me.role if isinstance(me.role, Candidate) else Candidate(frozenset())
         self.votes, self.refusals = {*role.granted}, {*role.refused}
@@ -69,6 +79,58 @@ class SeenFacts:
 
     def stored_on(self, copies: int) -> int:
         """Return the highest index with this many copies, as the leader knows after a follower's response."""
+        return sorted(self._matches.values())[-copies]
+
+    @property
+    def _matches(self) -> dict[int, int]:
         assert isinstance(self._message, AppendEntriesResponse)
-        matches = {**self.me.as_leader.match_index, self.sender: self._message.match_index}
-        return sorted(matches.values())[-copies]
+        return {**self.me.as_leader.match_index, self.sender: self._message.match_index}
+
+    def with_quorum(self, is_enough: Callable[[set[int]], bool]) -> int:
+        """Return whether a candidate wins, or how far a leader commits, if such sets of servers are enough."""
+        if isinstance(self.me.role, Candidate):
+            return is_enough(self.votes)
+        matches = self._matches
+        enough = (
+            index
+            for index in matches.values()
+            if is_enough({server for server in matches if matches[server] >= index})
+        )
+        return max(filter(self.is_of_own_term, enough), default=0)
+
+    def with_majority_of(self, voters: set[int]) -> int:
+        """Return the answer of a server that needs only a majority of these voters."""
+        return self.with_quorum(lambda servers: len(servers & voters) >= majority(len(voters)))
+
+    @property
+    def due(self) -> DueCommand:
+        """The command that the server executes or skips."""
+        assert self._decision.execution
+        return self._decision.execution
+
+    @property
+    def earlier_entries(self) -> tuple[Entry, ...]:
+        """The entries in the log before the ``due`` command."""
+        return self.me.log.slice(1, self.due.index - 1)
+
+    @property
+    def first_copy(self) -> Entry | None:
+        """The earlier entry with the same request as the ``due`` command, if the log has one."""
+        copies = (entry for entry in self.earlier_entries if entry.command == self.due.command)
+        return next(copies, None)
+
+    @property
+    def read(self) -> WaitingRead:
+        """The read that the leader answers or postpones."""
+        assert self._decision.read
+        return self._decision.read
+
+    @property
+    def has_applied_read_index(self) -> bool:
+        """Whether the state machine is recent enough for the ``read``."""
+        return self.read.applied >= self.read.pending.index
+
+    @property
+    def responders(self) -> int:
+        """The number of servers that the leader has heard since the ``read``, with itself and the sender."""
+        return len({self.me.id, self.sender, *self.read.confirmed})

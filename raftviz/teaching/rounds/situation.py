@@ -10,11 +10,18 @@ Besides the moves ``elect``, ``reach``, ``copy`` and ``crash`` of scenarios, a r
   sends an entry that matches and then one that conflicts.
 - ``?`` after a move holds its message to ``me``. The decision is about this message.
 - ``repeat``: a copy of the held message arrives.
+- ``release``: the oldest held message arrives.
+- ``begin a``: a past without entries, after which all servers follow ``a``.
+- ``p asks a``: one of the clients ``p``, ``q`` and ``r`` sends its command, which is the same in each of its
+  requests. With ``p retries a``, it repeats its request. With ``p reads a``, it reads by ReadIndex.
+- ``compact a``: the server takes a snapshot.
+- ``members a -> a b c``: the leader ``a`` begins to change the members.
 
 The recipes of stored tests use this notation, too. So it can grow, but their moves must keep their effect.
 """
 
 from random import Random
+from string import ascii_uppercase
 
 import attrs
 
@@ -23,8 +30,8 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.targets import is_of_kind, selector_of
-from raftviz.core.sim.decisions.decision import Case, OpenDecision
+from raftviz.core.sim.actions.targets import held_flights, is_of_kind, selector_of
+from raftviz.core.sim.decisions.decision import READ, Case, OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.links.network import Flight
@@ -38,6 +45,7 @@ CLUSTER = "no_op=off client_timeout=60s"
 """The settings of every round."""
 
 _PARTS = ("me", "a", "b", "c", "d")
+_CLIENTS = ("p", "q", "r")
 _LOW_GUESS = "next_index_starts_at_one"
 
 
@@ -88,6 +96,14 @@ def message_text(flight: Flight) -> str:
     return f"{kind} {name(flight.source)} -> {name(flight.target)}"
 
 
+def _client_action(client: int, verb: str, server: int) -> acts.Action:
+    """Return a request of a client. Its command appends a letter, so that a second execution is visible."""
+    if verb == "retries":
+        return acts.Wake(client, server)
+    command = "get x" if verb == "reads" else f"append x {ascii_uppercase[client - 1]}"
+    return acts.Request(command, server, client)
+
+
 class RoundSituation:
     """The cluster after the moves of a recipe, and the ``statements`` that lead to it.
 
@@ -104,7 +120,10 @@ class RoundSituation:
         self._recipe, self._chance, self._past_leaders = recipe, chance, past_leaders
         self._ids = dict(zip(_PARTS, chance.sample(range(1, servers + 1), servers), strict=False))
         self._values, self._past_entries = chance.sample(range(1, 10), 9), 0
+        self._clients: dict[str, int] = {}
         self._do(acts.Whiteboard(is_on=True))
+        if recipe.decision == READ:
+            self._do(acts.SetOption("reads", "index"))
         for move in recipe.moves.split("; "):
             self._play(move)
 
@@ -129,10 +148,21 @@ class RoundSituation:
         assert not event.note, event.note
         self.statements.append(act_to_text(without_message_id(event.act)))
 
-    def _play(self, move: str) -> None:
+    def _play(self, move: str) -> None:  # noqa: C901 - one case per move
         match move.split():
             case ["lead", part]:
                 self._make_past(self._ids[part])
+            case ["begin", part]:
+                self._begin(self._ids[part])
+            case [client, "asks" | "retries" | "reads" as verb, part]:
+                self._do(_client_action(self._clients[client], verb, self._ids[part]))
+            case ["compact", part]:
+                self._do(acts.Compact(self._ids[part]))
+            case ["members", part, "->", *parts]:
+                voters = tuple(sorted(self._ids[voter] for voter in parts))
+                self._do(acts.ChangeMembers(voters, self._ids[part]))
+            case ["release"]:
+                self._do(acts.Release(selector_of(held_flights(self.world)[0])))
             case ["write", part]:
                 self._write(self._ids[part])
             case ["crash", part]:
@@ -172,11 +202,21 @@ class RoundSituation:
     def _others(self, server: int) -> tuple[int, ...]:
         return tuple(other for other in sorted(self._ids.values()) if other != server)
 
-    def _make_past(self, last_leader: int) -> None:
+    def _draw_leaders(self, last_leader: int) -> list[int]:
         leaders = [last_leader]
         for _ in range(self._chance.randrange(self._past_leaders)):
             leaders.insert(0, self._chance.choice(self._others(leaders[0])))
-        for leader in leaders:
+        return leaders
+
+    def _begin(self, last_leader: int) -> None:
+        numbers = self._chance.sample(range(1, len(_CLIENTS) + 1), len(_CLIENTS))
+        self._clients = dict(zip(_CLIENTS, numbers, strict=True))
+        for leader in self._draw_leaders(last_leader):
+            self._do(acts.Elect(leader, self._others(leader)))
+        self._do(acts.Copy(last_leader, self._others(last_leader)))
+
+    def _make_past(self, last_leader: int) -> None:
+        for leader in self._draw_leaders(last_leader):
             self._do(acts.Elect(leader, self._others(leader)))
             if leader == last_leader or self._chance.randrange(2):
                 self._write(leader)

@@ -12,10 +12,13 @@ BOXES = _STATE, _REQUEST_VOTE, _APPEND_ENTRIES, _SERVERS = (
 )
 """The boxes of Figure 2, row by row."""
 
+FURTHER_BOXES = _CLIENTS, _LONG_RUNS = ("Client interaction", "Snapshots and members")
+"""The groups of the rules that Figure 2 leaves out."""
+
 
 @attrs.frozen
 class RulePlace:
-    """Where a rule is in Figure 2 of the paper, in Write Raft, and in the course.
+    """Where a rule is on the map of the rules, in Write Raft, and in the course.
 
     The first of ``lessons`` introduces the rule. ``exercise`` is empty if Write Raft has none for it.
     """
@@ -126,6 +129,38 @@ _TOPICS = (
             "A server receives a request. Decide whether it must write to its disk (stable storage) before it responds.",
         ),
     ),
+    Topic(
+        "clients", "Repeated requests",
+        RulePlace(_CLIENTS, "", ("clients",)),
+        QuestionForm(
+            "Applying a command",
+            "A server applies a committed entry. Decide whether its state machine executes the command.",
+        ),
+    ),
+    Topic(
+        "reads", "When a leader answers a read",
+        RulePlace(_CLIENTS, "", ("reads-with-read-index",)),
+        QuestionForm(
+            "Answering a read",
+            "A leader uses ReadIndex, and a read is waiting. Decide whether the leader answers it after this response.",
+        ),
+    ),
+    Topic(
+        "snapshots", "Installing a snapshot",
+        RulePlace(_LONG_RUNS, "", ("snapshots",)),
+        QuestionForm(
+            "Installing a snapshot",
+            "A server receives a complete snapshot, and installs it. Decide which entries stay in its log.",
+        ),
+    ),
+    Topic(
+        "members", "Joint consensus",
+        RulePlace(_LONG_RUNS, "", ("changing-members",)),
+        QuestionForm(
+            "Changing the members",
+            "A server in joint consensus receives a response. Decide how it reacts.",
+        ),
+    ),
 )  # fmt: skip
 
 TOPICS = {topic.id: topic for topic in _TOPICS}
@@ -137,6 +172,10 @@ SUBJECTS = {
     "replication": ("Log replication", ("consistency", "conflicts")),
     "commit": ("Committing entries", ("figure-8", "follower-commit", "leader-commit")),
     "persistence": ("Persistence", ("saving",)),
+    "clients": ("Repeated requests", ("clients",)),
+    "reads": ("Reads", ("reads",)),
+    "snapshots": ("Snapshots", ("snapshots",)),
+    "members": ("Changes of members", ("members",)),
 }
 """The broad topics that teachers choose for exams and tests, by name: a title and the ids of ``TOPICS``.
 

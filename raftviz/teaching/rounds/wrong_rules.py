@@ -14,7 +14,7 @@ class WrongRule:
     """A rule for the decisions in the rounds of ``topic``. Progress stores its ``id``.
 
     ``change`` is the alternative of the catalogue that lets servers follow the rule. It is empty if the
-    rule changes more than one clause.
+    rule changes more than one clause, or a clause outside Figure 2 that has no such alternative.
     """
 
     topic: str
@@ -113,6 +113,31 @@ _RULES: dict[str, dict[str, tuple[str, Callable[[SeenFacts], int], str]]] = {
         "only-log-saved": ("Save only new entries.", lambda seen: seen.gains_entries, "vote_not_persisted"),
         "log-not-saved": ("Save only terms and votes.", lambda seen: seen.term_gap > 0 or seen.gives_new_vote, "log_not_persisted"),
         "commit-index-saved": ("Save a new commit index, too.", lambda seen: seen.right or (seen.is_from_leader and seen.append.leader_commit > seen.me.commit_index), "commit_index_saved"),
+    },
+    "clients": {
+        "always-execute": ("Execute the command of every committed entry.", lambda _: True, "no_sessions"),
+        "equal-command-skipped": ("Skip a command if you have executed an equal one.", lambda seen: seen.right and all(entry.text != seen.due.command.text for entry in seen.earlier_entries), ""),
+        "one-serial-for-all": ("Skip a serial number that any client has used.", lambda seen: seen.due.command.serial > max(seen.due.sessions.values(), default=0), ""),
+        "only-leader-skips": ("Skip a repeated request only if you are the leader.", lambda seen: seen.right or seen.is_from_leader, ""),
+        "sessions-end-with-term": ("Forget the sessions when a new term begins.", lambda seen: seen.right or (seen.first_copy is not None and seen.first_copy.term < seen.me.current_term), ""),
+    },
+    "reads": {
+        "leader-knows-best": ("Answer a read without waiting for a majority.", lambda seen: seen.has_applied_read_index, "read_unconfirmed"),
+        "old-responses-confirm": ("Count responses to heartbeats that you sent before the read.", lambda seen: seen.has_applied_read_index and seen.responders >= seen.majority, ""),
+        "majority-suffices": ("Answer as soon as a majority responds, even as a new leader.", lambda seen: seen.read.is_fresh and seen.responders >= seen.majority, "read_before_own_commit"),
+        "whole-log-applied": ("Answer a read only after you have applied your whole log.", lambda seen: seen.right and seen.read.applied == seen.me.log.last_index, ""),
+    },
+    "snapshots": {
+        "always-discard": ("Discard your whole log for every snapshot.", lambda _: False, "snapshot_clears_log"),
+        "always-keep": ("Always keep the entries after a snapshot.", lambda _: True, ""),
+        "snapshot-and-last-term": ("Compare the last term of the snapshot with the term of your last entry.", lambda seen: seen.log_term_gap == 0, ""),
+        "discard-for-new-term": ("Discard your log exactly if the message's term is higher.", lambda seen: seen.term_gap == 0, ""),
+    },
+    "members": {
+        "new-majority": ("A majority of the new members is enough.", lambda seen: seen.with_majority_of(seen.new), "direct_switch"),
+        "old-majority": ("A majority of the old members is enough.", lambda seen: seen.with_majority_of(seen.old), ""),
+        "one-majority": ("A majority of all old and new members together is enough.", lambda seen: seen.with_majority_of(seen.old | seen.new), ""),
+        "all-new-members": ("Wait for all new members.", lambda seen: min(seen.right, seen.with_quorum(seen.new.issubset)), ""),
     },
 }  # fmt: skip
 

@@ -14,7 +14,7 @@ from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDec
 from raftviz.core.sim.world import World
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.delay import GoalDelay, find_delay
-from raftviz.tools.consequences.future import Future, Scene, moment_of, play_scene
+from raftviz.tools.consequences.future import Future, Scene, harms_of, moment_of, play_scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
 from raftviz.tools.consequences.other_past import OtherPast, other_pasts
 from raftviz.tools.consequences.scene_text import scene_text
@@ -131,6 +131,7 @@ class _Teller:
         self, start: Future, decision: OpenDecision, past: OtherPast | None = None
     ) -> None:
         self._start, self._decision, self._past = start, decision, past
+        start.harms = harms_of(decision)
 
     def after(self, answer: int) -> Future:
         future = self._start.fork()
@@ -168,7 +169,7 @@ class _Teller:
         rafts.note_harm()
         if rafts.harm is not None:
             return None
-        yours, kept = result_text.of_harm(harmed.harm, harmed.world, rafts.world)
+        yours, kept = result_text.of_harm(harmed.harm, self._decision, harmed.world, rafts.world)
         if self._decision.name in (LEAD, STEP_DOWN):
             decided = self.after(self._decision.right).world
             kept += result_text.of_later_role(self._decision.server.id, decided, rafts.world)

@@ -4,11 +4,18 @@ from collections.abc import Callable
 
 import attrs
 
+from raftviz.core.properties import properties
 from raftviz.core.properties.checker import Checker
-from raftviz.core.properties.properties import ELECTION_SAFETY, STATE_MACHINE_SAFETY, Violation
+from raftviz.core.properties.properties import (
+    ELECTION_SAFETY,
+    STATE_MACHINE_SAFETY,
+    Property,
+    Violation,
+)
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.decisions.decision import EXECUTE, KEEP, READ, OpenDecision
 from raftviz.core.sim.history import Branch, History, Moment, State
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
@@ -17,11 +24,22 @@ from raftviz.core.sim.world import World
 HARMS = (ELECTION_SAFETY, STATE_MACHINE_SAFETY)
 """The properties whose violation needs no theory to be bad: two leaders, or different commands."""
 
+_FURTHER_HARMS = {
+    EXECUTE: (properties.EXACTLY_ONCE_EXECUTION, properties.APPLIED_IN_ORDER),
+    READ: (properties.CURRENT_READS, properties.LINEARIZABILITY),
+    KEEP: (properties.LOG_MATCHING,),
+}
+
 MOST_EVENTS = 2_000
 """The most events in one scene."""
 
 _ROUND_TRIPS = 8
 """If the cluster is not quiet after this number of round trips, a scene ends anyway."""
+
+
+def harms_of(decision: OpenDecision) -> tuple[Property, ...]:
+    """Return ``HARMS``, and the properties that only this kind of decision protects."""
+    return HARMS + _FURTHER_HARMS.get(decision.name, ())
 
 
 @attrs.frozen
@@ -35,7 +53,7 @@ class Scene:
 
 
 class Future:
-    """Continues a run without changing its history. ``harm`` is the first violation among ``HARMS``."""
+    """Continues a run without changing its history. ``harm`` is the first violation among ``harms``."""
 
     def __init__(self, history: History, checker: Checker, at: Cursor, state: State) -> None:
         # The checker tells a branch from its ancestors by its number.
@@ -43,6 +61,7 @@ class Future:
         self.world = World.on_detached_branch(history, aside, state)
         self.world.watcher = self._checker = checker.on_detached_branch(aside, names_causes=False)
         self.scenes: tuple[Scene, ...] = ()
+        self.harms: tuple[Property, ...] = HARMS
         self.harm: Violation | None = None
 
     @classmethod
@@ -57,7 +76,7 @@ class Future:
         state = State(world.time_us, world.hosts, world.clients, world.network, world.flights)
         at = Cursor(world.branch, len(world.branch), world.time_us)
         other = Future(world.history, self._checker, at, state)
-        other.scenes, other.harm = self.scenes, self.harm
+        other.scenes, other.harms, other.harm = self.scenes, self.harms, self.harm
         return other
 
     def begin(self, act: Action | None) -> None:
@@ -106,7 +125,9 @@ class Future:
 
     def note_harm(self) -> None:
         """Set ``harm`` if the events so far contain one."""
-        harms = (violation for violation in self._checker.violations if violation.property in HARMS)
+        harms = (
+            violation for violation in self._checker.violations if violation.property in self.harms
+        )
         self.harm = self.harm or next(harms, None)
 
 

@@ -116,7 +116,8 @@ def _narrow_majority(
         return leads(other), server != me, not other.is_up, server
 
     known = {host.id, *counted}
-    ranked = sorted(offered - known, key=rank)
+    members = world.cluster.configuration_of(host.server)
+    ranked = sorted(filter(members.has_vote, offered - known), key=rank)
     for size in range(len(ranked) + 1):
         if has_quorum(world, host, (*known, *ranked[:size])):
             return (*sorted(ranked[:size]),)

@@ -4,6 +4,7 @@ from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.receipts import receipt_for
 from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import US_PER_S, duration_words
@@ -12,18 +13,20 @@ from raftviz.raft.addresses import name, names
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader, Server, role_name
-from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.tools.consequences.attempts import leads
 from raftviz.tools.consequences.delay import GoalDelay
-from raftviz.tools.consequences.future import moment_of
+from raftviz.tools.consequences.future import HARMS, moment_of
 
 _AGREEMENT = "No server executes a conflicting entry."
 
 
-def of_harm(harm: Violation, yours: World, rafts: World) -> tuple[str, str]:
+def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World) -> tuple[str, str]:
     """Return the lines about a harm, and about the same actions with Raft's answer."""
+    if harm.property not in HARMS:
+        return _of_further_harm(harm, decision)
     unknown = str(harm.explanation), "This does not happen."
     later = yours.branch[harm.event].after
     earlier = yours.branch[harm.earlier].after if harm.earlier >= 0 else None
@@ -51,6 +54,29 @@ def of_harm(harm: Violation, yours: World, rafts: World) -> tuple[str, str]:
     return f"As entry {harm.index}, {both}.", _AGREEMENT
 
 
+def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]:
+    """Return the lines about a wrong execution, a stale read, or entries after a conflicting snapshot."""
+    if decision.read:
+        return (
+            "The read misses a command that was committed before it.",
+            "No client reads an old value.",
+        )
+    if not decision.execution:
+        return (
+            f"Your entry {harm.index} now follows entries that its leader never had, which violates Log Matching.",
+            "Your log contains nothing that conflicts with the snapshot.",
+        )
+    command = decision.execution.command.text
+    if passenger := for_display(passenger_of(command)):
+        seats = "no seat" if decision.right else "two seats"
+        return (
+            f"On your server, {passenger} gets {seats} for this booking.",
+            f"{passenger} gets one seat for this booking.",
+        )
+    words, times = command_words(command), "no effect" if decision.right else "its effect twice"
+    return f"On your server, the request {words} has {times}.", "The request has its effect once."
+
+
 def of_later_role(me: int, decided: World, end: World) -> str:
     """Return a further sentence if the last picture shows another role than the one that Raft has chosen."""
     chosen, last = (role_name(world.hosts[me].server) for world in (decided, end))
@@ -73,6 +99,8 @@ def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:
 
 def _entry_words(entry: Entry, rival: Entry) -> str:
     """Return the command of an entry. Add its term if the command does not tell it from ``rival``."""
+    if entry.configuration and not rival.configuration:
+        return "a change of the members"
     words, other = (str(entries_words([either])) for either in (entry, rival))
     return f"{words} of term {entry.term}" if words == other else words
 

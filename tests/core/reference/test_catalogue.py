@@ -11,6 +11,7 @@ from raftviz.raft.variants import CONDITION_RULES, VARIANTS, variant_named
 from raftviz.raft.variants.alternatives import ALTERNATIVES
 from raftviz.raft.variants.proofs.arguments import written_argument
 from raftviz.raft.variants.variant import Liveness
+from raftviz.teaching.rounds.topics import BOXES, TOPICS
 from raftviz.teaching.rounds.wrong_rules import WRONG_RULES
 
 SLOTS = [slot for clause in CLAUSES for slot in clause.slots]
@@ -58,7 +59,9 @@ def test_a_condition_of_the_user_has_a_place_and_a_sentence(rule):
 
 def test_all_wrong_rules_of_one_clause_are_in_the_catalogue():
     rules = [rule for rules in WRONG_RULES.values() for rule in rules]
-    missing = {rule.id for rule in rules if rule.change not in CHANGES}
+    in_figure_2 = {id_ for id_, topic in TOPICS.items() if topic.place.box in BOXES}
+    expected = [rule for rule in rules if rule.change or rule.topic in in_figure_2]
+    missing = {rule.id for rule in expected if rule.change not in CHANGES}
     assert missing == {"next-term-and-index", "delete-for-new-term"}
 
 

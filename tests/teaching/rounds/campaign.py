@@ -23,7 +23,7 @@ from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.situation import Round
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.consequences.consequence import Consequence, find_consequence
-from raftviz.tools.consequences.future import HARMS
+from raftviz.tools.consequences.future import harms_of
 
 
 class _RoundOnClock(Round):
@@ -72,7 +72,7 @@ def check_round(drawn: Round) -> dict[int, Consequence]:
             violation.property for violation in again.checker.violations_at(branch, len(branch))
         }
         if branch.name.startswith("harm"):
-            assert violated & {*HARMS}, f"no harm in “{branch.name}”"
+            assert violated & {*harms_of(decision)}, f"no harm in “{branch.name}”"
         elif not branch.name.startswith(("delay", "none")):
             assert not violated, f"Raft's answer violates {violated}"
     assert len(again.history.visible) == 1 + 2 * len(wrong)

@@ -61,7 +61,11 @@ def shape_of(drawn: Round) -> tuple:
     me, message, last = seen.me, drawn.decision.flight.message, seen.me.log.last_index
     indexes = [getattr(message, field, last) for field in ("match_index", "leader_commit")]
     indexes += sorted(filter(None, getattr(me.role, "match_index", {}).values()))
+    due, read = drawn.decision.execution, drawn.decision.read
     return (
+        due and (due.command.serial, *sorted(due.sessions.values())),
+        read and (len(read.confirmed), read.is_fresh),
+        (len(seen.old), len(seen.new), me.id in seen.new) if seen.old else None,
         (
             drawn.decision.case,
             type(message),

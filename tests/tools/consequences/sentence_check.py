@@ -123,6 +123,8 @@ def names(words, entries):
         passenger = what.removeprefix("book ")
         known |= {what, f"“{what}”", f"{what} of term {entry.term}"}
         known |= {passenger, f"{passenger}'s booking"}
+        if entry.configuration:
+            known |= {"the new members", "a change of the members"}
     return {*re.split(", | and ", words)} <= known
 
 
@@ -347,6 +349,60 @@ def agree(run):
     return len(entries) == len({entry.index for entry in entries})
 
 
+def rightly_executed(run):
+    """Return the state machine that executes each request once, up to the deciding server's last applied entry."""
+    me, machine = run.servers[run.me], run.world.cluster.options.blank.machine
+    entries = {it.index: it for at in run.servers for it in run.committed(at, ever=True)}
+    commands = (entries[index].command for index in range(1, me.last_applied + 1))
+    for command in dict.fromkeys(filter(None, commands)):
+        machine, _ = machine.execute(command.text)
+    return machine
+
+
+@says("The request has its effect once")
+def has_one_effect(run):
+    return run.servers[run.me].replica.machine == rightly_executed(run)
+
+
+@says("On your server, the request <words> has <words>")
+def has_wrong_effect(run, words, effect):
+    command, (old, new) = run.decision.execution.command, run.changes(run.me)[0]
+    machine = old.replica.machine
+    for entry in entries_of(new, old.last_applied + 1, run.decision.execution.index - 1):
+        machine = machine.execute(entry.text)[0]
+    expected = {"no effect": machine, "its effect twice": machine.execute(command.text)[0]}
+    return command_words(command.text) == words and new.replica.machine == expected[effect]
+
+
+def read_results(run):
+    read = run.decision.read.pending.command
+    responses = (it.message for it in run.sent(ClientResponse) if it.target == read.client)
+    return {response.result for response in responses if response.serial == read.serial}
+
+
+@says("The read misses a command that was committed before it")
+def is_stale(run):
+    newest = max(run.servers.values(), key=lambda server: server.last_applied)
+    _, result = newest.replica.machine.execute(run.decision.read.pending.command.text)
+    return bool(read_results(run) - {result})
+
+
+@says("No client reads an old value")
+def is_not_stale(run):
+    return not is_stale(run)
+
+
+@says("Your entry <number> now follows entries that its leader never had, .*")
+def follows_other_entries(run, index):
+    old, new = run.decision.server.log, run.servers[run.me].log
+    return new[index] == old[index] and new.term_at(index - 1) != old.term_at(index - 1)
+
+
+@says("Your log contains nothing that conflicts with the snapshot")
+def fits_snapshot(run):
+    return not {*run.servers[run.me].log} & {*run.decision.server.log}
+
+
 COST = " (?:for .*|until the network delivers .*|during a needless disk write)"
 IN_TIME = " (?:after .*|without this delay)"
 
@@ -376,7 +432,7 @@ def client_waits(run, words):
 @says(f"The client gets its response for <words>{IN_TIME}")
 @says(f"<words> gets (?:his|her|the) ticket{IN_TIME}")
 def client_is_answered(run, words):
-    return bool(run.confirmers(words))
+    return bool(read_results(run) if run.decision.read else run.confirmers(words))
 
 
 @says(f"You store entry <number>{IN_TIME}")

@@ -1,10 +1,14 @@
 """A decision that a server must make about a message: its possible answers, and Raft's answer."""
 
+from collections.abc import Mapping
+
 import attrs
 
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.raft.addresses import mention
+from raftviz.raft.extensions.leader_tasks import PendingRead
+from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequest
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
@@ -12,8 +16,9 @@ from raftviz.raft.server import Server
 
 VOTE, ACCEPT, DELETE, COMMIT = "vote", "accept", "delete", "commit"
 LEAD, STEP_DOWN, SAVE = "lead", "step-down", "save"
+EXECUTE, READ, KEEP = "execute", "read", "keep"
 
-DECISIONS = (STEP_DOWN, VOTE, LEAD, ACCEPT, DELETE, COMMIT, SAVE)
+DECISIONS = (STEP_DOWN, VOTE, LEAD, ACCEPT, DELETE, KEEP, COMMIT, EXECUTE, READ, SAVE)
 """The names of all decisions, in the order in which a server makes them."""
 
 BY_INDEX = (DELETE, COMMIT)
@@ -65,6 +70,17 @@ EARLIER_TERM = Case("earlier-term", "figure-8", "own-term-only")
 OWN_TERM_ON_TOP = Case("own-term-on-top", "figure-8", "own-term-only")
 UNSAVED = Case("unsaved", "saving", "persist-first")
 ALL_SAVED = Case("all-saved", "saving", "persist-first")
+NEW_REQUEST = Case("new-request", "clients", "execute-once")
+REPEATED_REQUEST = Case("repeated-request", "clients", "execute-once")
+READ_CONFIRMED = Case("read-confirmed", "reads", "confirm-leader")
+READ_UNCONFIRMED = Case("read-unconfirmed", "reads", "confirm-leader")
+READ_BEHIND = Case("read-behind", "reads", "read-index")
+SNAPSHOT_MATCHES = Case("snapshot-matches", "snapshots", "install")
+SNAPSHOT_CONFLICTS = Case("snapshot-conflicts", "snapshots", "install")
+JOINT_ENOUGH_VOTES = Case("joint-enough-votes", "members", "append-configuration")
+JOINT_TOO_FEW_VOTES = Case("joint-too-few-votes", "members", "append-configuration")
+JOINT_ENOUGH_COPIES = Case("joint-enough-copies", "members", "append-configuration")
+JOINT_TOO_FEW_COPIES = Case("joint-too-few-copies", "members", "append-configuration")
 
 CASES = {member.id: member for member in [*vars().values()] if isinstance(member, Case)}
 
@@ -74,6 +90,9 @@ _DEEDS = {
     LEAD: ("stay a <candidate>", "become the <leader>"),
     STEP_DOWN: ("stay the <leader>", "step down"),
     SAVE: ("respond at once", "wait for the disk before responding"),
+    EXECUTE: ("skip the command", "execute the command"),
+    READ: ("let the read wait", "answer the read"),
+    KEEP: ("discard the whole log", "keep the entries after the snapshot"),
 }
 """What a server does with the answers ``NO`` and ``YES``."""
 
@@ -87,6 +106,33 @@ class SafeCommit:
 
 
 @attrs.frozen
+class DueCommand:
+    """A server applies the ``command`` of entry ``index``, after ``earlier`` other commands in the same event.
+
+    ``sessions`` has the last serial number of each session just before this command.
+    """
+
+    index: int
+    command: Command
+    sessions: Mapping[int, int] = attrs.field(hash=False)
+    earlier: int
+
+
+@attrs.frozen
+class WaitingRead:
+    """What a leader knows about its oldest read when a follower's response arrives.
+
+    The followers in ``confirmed`` have already responded to a request that was sent after the read. The
+    response ``is_fresh`` if it does so, too. After it, the leader has ``applied`` this many entries.
+    """
+
+    pending: PendingRead
+    confirmed: frozenset[int]
+    is_fresh: bool
+    applied: int
+
+
+@attrs.frozen
 class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 
@@ -96,6 +142,7 @@ class OpenDecision:
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
     - ``safe_without_saving`` says why the server could respond before its write, even though Raft waits.
+    - ``execution`` and ``read`` are what the decisions ``EXECUTE`` and ``READ`` are about.
     """
 
     name: str
@@ -110,6 +157,8 @@ class OpenDecision:
     equal: tuple[int, ...] = ()
     safe_commit: SafeCommit | None = None
     safe_without_saving: Phrase = NOTHING_SAID
+    execution: DueCommand | None = None
+    read: WaitingRead | None = None
 
     @property
     def term(self) -> int:
@@ -139,7 +188,7 @@ class OpenDecision:
             return False
         if self.name in (STEP_DOWN, SAVE):
             return answer == NO
-        return self.name == DELETE or answer > self.right
+        return self.name in (DELETE, EXECUTE, KEEP) or answer > self.right
 
     def reason(self, *, as_you: bool = True) -> Phrase:
         """Return the clause with Raft's reason. It calls the server “you”, or by its name."""

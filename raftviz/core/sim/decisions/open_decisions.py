@@ -10,6 +10,7 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.sim.decisions import decision as d
+from raftviz.core.sim.decisions.beyond_figure_2 import about_execution, about_read, about_snapshot
 from raftviz.core.sim.decisions.decision import NO, YES, YOU, YOUR, Case, OpenDecision
 from raftviz.core.sim.decisions.safe_commits import safe_for_follower, safe_for_leader
 from raftviz.core.sim.host import Host
@@ -33,20 +34,36 @@ from raftviz.raft.transition import must_wait
 _ABOUT_TERMS = (
     RequestVoteRequest, RequestVoteResponse, AppendEntriesRequest, messages.AppendEntriesResponse,
 )  # fmt: skip
-"""The messages of Figure 2. Only they lead to decisions."""
+"""The messages of Figure 2."""
+
+_DECIDED = (*_ABOUT_TERMS, messages.InstallSnapshotRequest)
+
+_IN_JOINT_CONSENSUS = {
+    d.ENOUGH_VOTES: d.JOINT_ENOUGH_VOTES,
+    d.TOO_FEW_VOTES: d.JOINT_TOO_FEW_VOTES,
+    d.ENOUGH_COPIES: d.JOINT_ENOUGH_COPIES,
+    d.TOO_FEW_COPIES: d.JOINT_TOO_FEW_COPIES,
+}
 
 
 def open_decisions(world: World, flight: Flight) -> dict[str, OpenDecision]:
     """Return the decisions about a message if it arrives now, by their names, in the server's order."""
     host = world.hosts.get(flight.target)
-    if host is None or not host.is_up or not isinstance(flight.message, _ABOUT_TERMS):
+    if host is None or not host.is_up or not isinstance(flight.message, _DECIDED):
         return {}
     cluster = attrs.evolve(world.cluster_of(host.id), rules=RULES)
     try:
         arrival = _Arrival(cluster, host, flight, heard=world.heard_recently(host))
     except VARIANT_ERRORS:  # An earlier mistake has left a state that the correct rules reject.
         return {}
-    return {decision.name: decision for decision in arrival.decisions()}
+    found = {decision.name: decision for decision in arrival.decisions()}
+    return {name: found[name] for name in d.DECISIONS if name in found}
+
+
+def _with_joint_case(decision: OpenDecision) -> OpenDecision:
+    """If a server needs majorities of the old and of the new members, give its decision this reason (§6)."""
+    case = _IN_JOINT_CONSENSUS.get(decision.case)
+    return attrs.evolve(decision, case=case) if case and decision.members.outgoing else decision
 
 
 class _Arrival:
@@ -60,6 +77,16 @@ class _Arrival:
         self._reasons = {explanation.reason for explanation in self._raft.because}
 
     def decisions(self) -> Iterator[OpenDecision]:
+        handled = self._flight, self._me, self._members, self._raft
+        if isinstance(self._flight.message, messages.InstallSnapshotRequest):
+            yield from about_snapshot(*handled)
+            return
+        yield from map(_with_joint_case, self._of_figure_2())
+        yield from about_execution(*handled)
+        if self._cluster.options.reads == "index":
+            yield from about_read(*handled)
+
+    def _of_figure_2(self) -> Iterator[OpenDecision]:
         message, leads = self._flight.message, isinstance(self._me.role, Leader)
         assert isinstance(message, _ABOUT_TERMS)
         is_request = isinstance(message, RequestVoteRequest | AppendEntriesRequest)
@@ -288,7 +315,9 @@ class _Arrival:
 
     def _commit(self, case: Case, clause: Phrase, *, is_trivial: bool) -> OpenDecision:
         known, after = self._me.commit_index, self._raft.server
-        answers = (*range(known + 1, after.log.last_index + 1), known)
+        # A configuration that a leader appends because of this commit is not among the choices.
+        log = self._me.log if isinstance(after.role, Leader) else after.log
+        answers = (*range(known + 1, log.last_index + 1), known)
         right, is_trivial = after.commit_index, is_trivial or len(answers) == 1
         flight = self._flight
         if isinstance(flight.message, AppendEntriesRequest):

@@ -5,14 +5,17 @@ The algorithm does not know about this. It runs with other rules, or with a prep
 A vote for a candidate of an old term counts in this old term, and the response to a leader of an
 old term has this old term. A log cannot have a gap, so accepted entries after a gap directly follow
 the last entry. After deleting, the server appends what it lacks; each answer that gives Raft's log
-is right. A leader that does not step down leads the higher term.
+is right. A leader that does not step down leads the higher term. For a skipped command, the client gets
+the result that its session has stored.
 
 A server that ignores its majority counts again at the next response. A leader also does so at a
 heartbeat if no follower responds. After a wrong decision, followers no longer refuse to delete
 committed entries, because this extra check would hide the harm.
 """
 
+from collections.abc import Iterator
 from functools import partial
+from itertools import count
 from typing import Any
 
 import attrs
@@ -28,7 +31,8 @@ from raftviz.core.sim.world import VARIANT_ERRORS, World
 from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import receive
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.extensions.reads import answer_reads
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -38,6 +42,7 @@ from raftviz.raft.messages import (
 from raftviz.raft.reasons import Because, explain
 from raftviz.raft.rules import RULES, commit_index_from, merge_entries, must_persist
 from raftviz.raft.server import Follower, Leader, Server
+from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Transition
 from raftviz.system.class_fields import with_changes
 
@@ -46,6 +51,9 @@ _TRUE_ANYWAY = {
     d.ACCEPT: (why.STEP_DOWN, why.FOLLOW_LEADER),
     d.DELETE: (why.STEP_DOWN, why.FOLLOW_LEADER),
     d.COMMIT: (why.STEP_DOWN, why.FOLLOW_LEADER, why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.COUNT_COPY),
+    d.EXECUTE: (why.STEP_DOWN, why.FOLLOW_LEADER, why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.COUNT_COPY),
+    d.READ: (why.COUNT_COPY,),
+    d.KEEP: (why.STEP_DOWN,),
     d.LEAD: (),
     d.STEP_DOWN: (),
 }  # fmt: skip
@@ -106,6 +114,15 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
     cluster = attrs.evolve(cluster, rules=attrs.evolve(without_extra_check(RULES), **rules))
     done = receive(cluster, server, decision.flight.source, message)
     after, sent, timer = done.server, done.messages, done.timer
+    if decision.name == d.KEEP and answer == d.YES:
+        later = before.log.slice(after.log.snapshot_index + 1, before.log.last_index)
+        after = after.with_log(after.log.append(later))
+    if (
+        decision.read and after is server
+    ):  # A response without news makes no leader check its reads.
+        answered = answer_reads(cluster, after)
+        assert answered is not None
+        after, sent = answered.server, (*sent, *answered.messages)
     if decision.case in (d.STALE_CANDIDATE, d.STALE_LEADER):
         # The server acts as if it were still in the sender's term. Its vote of the current term stays.
         assert isinstance(message, RequestVoteRequest | AppendEntriesRequest)
@@ -140,6 +157,11 @@ def _rules(decision: OpenDecision, answer: int) -> dict[str, Any]:
     """Return the rules that give a wrong answer, by their names."""
     says, is_yes = partial(_constant, answer), partial(_constant, answer == d.YES)
     always = partial(_constant, True)  # noqa: FBT003 - the result of a rule
+    if decision.execution:
+        return {"execute": partial(_execute, count(decision.execution.earlier, -1), answer)}
+    if decision.read:
+        confirmed = partial(_constant, decision.read.pending.round)
+        return {"confirmed_round": confirmed, "read_is_ready": is_yes}
     rules: dict[str, dict[str, Any]] = {
         d.VOTE: {"accepts_term": always, "may_vote": is_yes, "log_is_up_to_date": always},
         d.ACCEPT: {
@@ -152,12 +174,24 @@ def _rules(decision: OpenDecision, answer: int) -> dict[str, Any]:
         d.COMMIT: {"commit_index_from": says, "leader_commit_index": says},
         d.LEAD: {"accepts_term": always, "quorum": is_yes},
         d.STEP_DOWN: {},
+        d.KEEP: {"retains_suffix": lambda *_: False},
     }
     return rules[decision.name]
 
 
 def _constant(result: object, *_: object) -> object:
     return result
+
+
+def _execute(
+    countdown: Iterator[int], answer: int, replica: Replica, command: Command
+) -> tuple[Replica, str]:
+    """Follow the answer for the command at which ``countdown`` reaches 0, and Raft for all others."""
+    if next(countdown):
+        return replica.apply(command)
+    if answer == d.YES:
+        return replica.apply(replace(command, client=0))
+    return replica, replica.sessions.get(command.session_key, (0, ""))[1]
 
 
 def _append_missing(log: Log, entries: tuple[Entry, ...]) -> Log:

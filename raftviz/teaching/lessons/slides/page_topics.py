@@ -37,12 +37,13 @@ _IN_PROSE = {
 
 _OF_DECISIONS = {
     d.DELETE: PageTopic.ENTRIES,
+    **dict.fromkeys((d.EXECUTE, d.READ, d.KEEP), PageTopic.ENTRIES | PageTopic.INDEXES),
     d.COMMIT: PageTopic.ENTRIES | PageTopic.INDEXES,
 }
 
 _CASES_ABOUT_LOG_ENDS = (
     d.LOG_OUTDATED, d.LOG_UP_TO_DATE, d.ENTRY_MISSING, d.LAST_CHECKED, d.ENOUGH_COPIES,
-    d.OWN_TERM_ON_TOP,
+    d.OWN_TERM_ON_TOP, d.JOINT_ENOUGH_COPIES,
 )  # fmt: skip
 
 

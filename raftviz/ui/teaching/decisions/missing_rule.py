@@ -35,11 +35,17 @@ _CHANGES = {
     d.EARLIER_TERM: "commit_any_term",
     d.OWN_TERM_ON_TOP: "commits_whole_log",
     d.UNSAVED: "log_not_persisted",
+    d.REPEATED_REQUEST: "no_sessions",
+    d.SNAPSHOT_MATCHES: "snapshot_clears_log",
+    d.SNAPSHOT_CONFLICTS: "snapshot_clears_log",
+    d.NEW_REQUEST: "no_sessions",
+    d.READ_UNCONFIRMED: "read_unconfirmed",
+    d.READ_BEHIND: "read_before_own_commit",
+    d.JOINT_TOO_FEW_VOTES: "direct_switch",
+    d.JOINT_TOO_FEW_COPIES: "direct_switch",
+    d.JOINT_ENOUGH_COPIES: "direct_switch",
 }
 """For each case with an unsafe answer, the alternative of the catalogue that is closest to this answer."""
-
-_COUNTING = d.TOO_FEW_VOTES, d.TOO_FEW_COPIES, d.ENOUGH_COPIES, d.OWN_TERM_ON_TOP
-"""The cases in which an unsafe answer does not wait for a majority."""
 
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
@@ -50,7 +56,7 @@ def change_of(decision: d.OpenDecision, answer: int) -> str:
         return "vote_not_persisted"
     if decision.case is d.CONFLICT and d.NO_ENTRY < answer < decision.right:
         return _CHANGES[d.NO_CONFLICT]
-    if decision.members.outgoing and decision.case in _COUNTING:
+    if decision.members.outgoing and decision.case is d.OWN_TERM_ON_TOP:
         return "direct_switch"
     return _CHANGES[decision.case]
 

@@ -15,6 +15,7 @@ from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
+from raftviz.tools.consequences.future import harms_of
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
@@ -61,6 +62,7 @@ def of_decision(
         ContinuationSession.of_continuation(home, start, told, title, decision.server.id, details)
         for told, title in ((found.yours, answer_name), (found.rafts, "Raft's answer"))
     )
+    yours.harms = harms_of(decision)
     titles, tables = ending_tables(yours, rafts, decision, found.kind)
     opening = UNCOVERED
     if past := found.yours.past:

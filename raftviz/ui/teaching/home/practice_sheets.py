@@ -1,4 +1,4 @@
-"""The sheets of practice: the map of Figure 2, and a sheet for each of its rules."""
+"""The sheets of practice: the map of the rules, and a sheet for each rule."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -15,7 +15,7 @@ from raftviz.teaching.practice.diagnosis import suspected_rule
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, RuleStanding, topics_to_practice
 from raftviz.teaching.practice.sitting import Sitting
 from raftviz.teaching.puzzles.kinds import LEVELS, PUZZLES, level_after
-from raftviz.teaching.rounds.topics import BOXES, TOPICS
+from raftviz.teaching.rounds.topics import BOXES, FURTHER_BOXES, TOPICS
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -55,6 +55,8 @@ class PracticeSheets:
         self._add_suspected_rules(sheet, [*self._rules.values()])
         boxes = [self._box(box) for box in BOXES]
         sheet.add_section("The rules in Figure 2 of the Raft paper", boxes, narrowest=380, most=2)
+        boxes = [self._box(box) for box in FURTHER_BOXES]
+        sheet.add_section("Raft in real systems", boxes, narrowest=380, most=2)
         sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=200, most=4)
         return sheet
 
@@ -112,7 +114,7 @@ class PracticeSheets:
 
     def _rule(self, id_: str, rule: RuleStanding) -> HomeSheet:
         place, wanted = TOPICS[rule.topic].place, self._wanted
-        about = f"Figure 2 of the Raft paper: {place.box}"
+        about = f"Figure 2 of the Raft paper: {place.box}" if place.box in BOXES else place.box
         sheet = HomeSheet(id_, TOPICS[rule.topic].title, about, wanted, up=(PRACTICE, "Practice"))
         start = partial(self._practice.start, rule.topic)
         _add_main_card(sheet, rule.mastery.value, _record(rule), "Practice this rule", start)
