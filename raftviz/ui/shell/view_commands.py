@@ -158,18 +158,19 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "present", "Presenter mode", "View", ("F11",),
         "Show only the picture and the open lesson, in full screen and with large text. Press Esc "
-        "twice to leave the presenter mode.",
+        "twice to leave the presenter mode. If a class plan is open, F5 begins at its first slide.",
         lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
     ),
     WindowCommand(
         "present-next", "Presenter: forward", "View", ("PgDown",),
         "Go to the next important event, and after the last one to the next slide. The forward button of "
-        "a presentation remote does the same.",
+        "a presentation remote does the same. On a presented slide, so do Right and Down.",
         lambda c: c.get(PresenterMode).forward(), _has_class, formerly=("Presenter: next event",),
     ),
     WindowCommand(
         "present-back", "Presenter: back", "View", ("PgUp",),
-        "Go back to the previous important event. The back button of a presentation remote does the same.",
+        "Go back to the previous important event. The back button of a presentation remote does the same. "
+        "On a presented slide, so do Left and Up, and Home shows the first slide.",
         lambda c: c.get(PresenterMode).back(), _has_class, formerly=("Presenter: previous event",),
     ),
     WindowCommand(
@@ -186,7 +187,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "blank", "Blank screen", "View", (".",),
         "Make the window black, so that the class looks at you. Press Esc to show the window "
-        "again.",
+        "again. In the presenter mode, B also makes the window black.",
         lambda c: c.get(PresenterMode).toggle_overlay("blank"),
     ),
     WindowCommand(

@@ -126,6 +126,11 @@ class PreparedSlide:
         return self.run is None or self.run.lesson.has_cluster
 
     @property
+    def shows_cluster(self) -> bool:
+        """Whether the slide has a cluster, and no sliders cover it now."""
+        return self.has_cluster and not (self.run and self.run.current.story)
+
+    @property
     def picture(self) -> str:
         """One of ``PICTURES``."""
         return self.moment.picture if self.moment else "stage"

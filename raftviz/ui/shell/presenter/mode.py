@@ -12,9 +12,10 @@ from raftviz.ui.base.qt.screens import distinct_screens, fill, place
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import PROJECTOR, Theme
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.shell.presenter.end_prompt import EndPrompt
+from raftviz.ui.shell.presenter.key_prompt import KeyPrompt
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
 from raftviz.ui.shell.presenter.stray_keys import StrayKeys
+from raftviz.ui.shell.presenter.talk_keys import TalkKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -24,6 +25,14 @@ if TYPE_CHECKING:
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
+
+END_TITLE = "The end"
+CONFIRM_END = "Press Esc again to end the presentation."
+TOO_SOON = "To show the answer, wait a second and press again."
+FIRST_SLIDE = "This is the first slide."
+LAST_SLIDE = "Press Esc twice to end the presentation."
+STILL_SEARCHING = "raftviz is still searching. Esc returns to the slide."
+NO_STEP = "There is no further step. Esc returns to the slide."
 
 _WHY_SCALE = 1.5
 """In presenter mode, the text that explains an event below the cluster is larger by this factor."""
@@ -51,11 +60,11 @@ class PresenterMode(QObject):
         self.spotlight = Spotlight(window)
         self.note = SpeakerNotes(window, lambda: self.showing)
         self.title_card = TitleCard(window)
-        self.end_prompt = EndPrompt(window, lambda: self.showing)
-        window.installEventFilter(self.end_prompt)
+        self.prompt = KeyPrompt(window)
         StrayKeys(window, window.context.arrangement)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
+        self._keys = TalkKeys(window, self)
         self._projector = ""
         """The name of the screen that the teacher has chosen as the projector."""
         self._own_theme = PROJECTOR
@@ -80,10 +89,18 @@ class PresenterMode(QObject):
         """
         controller, show, run = self._window.context.session, self._plans.show, self._lessons.run
         is_asking = run is not None and run.current.question is not None
+        self.prompt.hide()
         if show is not None:
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
-            if show.detours.current or show.vote.story or not (is_asking and is_shown and is_hasty):
+            is_aside = show.detours.current or show.vote.story
+            if show.is_at_end:
+                self.say(LAST_SLIDE)
+            elif show.other_answer.is_searching:
+                self.say(STILL_SEARCHING)
+            elif is_asking and is_shown and is_hasty and not is_aside:
+                self.say(TOO_SOON)
+            else:
                 show.forward()
         elif is_asking:
             controller.pause()
@@ -92,6 +109,10 @@ class PresenterMode(QObject):
             controller.travel(controller.session.step_to_milestone)
         self._note_movement()
 
+    def say(self, text: str) -> None:
+        """Tell the teacher why a key has not moved the talk."""
+        self.prompt.show_on(self.console or self._window, text)
+
     def _note_movement(self) -> None:
         self._moved_s = self._window.context.session.clock()
 
@@ -99,11 +120,30 @@ class PresenterMode(QObject):
         """Go to the previous important event, or to the previous slide."""
         controller = self._window.context.session
         session = controller.session
-        if self._plans.show is not None:
-            self._plans.show.back()
+        self.prompt.hide()
+        if (show := self._plans.show) is not None:
+            if show.is_at_start:
+                self.say(FIRST_SLIDE)
+            show.back()
         else:
             number = session.milestones.last_stop(session.branch, max(0, session.shown_event))
             controller.show_event(-1 if number is None else number)
+
+    def go_to_start(self) -> None:
+        """Show the first slide. The clock keeps running."""
+        self.prompt.hide()
+        if (show := self._plans.show) is not None:
+            was_at_start = show.is_at_start
+            show.open(0, then=lambda: self.say(FIRST_SLIDE) if was_at_start else None)
+
+    def step_what_if(self, *, back: bool) -> None:
+        """Go to the next or the previous move of a what-if."""
+        self.prompt.hide()
+        if (show := self._plans.show) is not None and (run := show.detours.current) is not None:
+            before = run.cursor, run.playback.playing
+            show.detours.step(back=back)
+            if before == (run.cursor, run.playback.playing):
+                self.say(NO_STEP)
 
     def toggle(self) -> None:
         """Start the presenter mode, or end it and restore the window."""
@@ -119,6 +159,7 @@ class PresenterMode(QObject):
         if name == "note" and self.console is not None:
             return  # The teacher's screen shows the notes, and the class must not see them.
         overlay, leaving = overlays[name]
+        self.prompt.hide()
         overlay.toggle()
         if overlay.isVisible():
             self._window.context.modes.enter(Mode(leaving, overlay.isVisible, overlay.toggle))
@@ -135,6 +176,7 @@ class PresenterMode(QObject):
         self._wear(PROJECTOR)
         window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
         window.canvas.setFocus()
+        self._keys.follow_focus()
         if plans.show is not None:
             plans.show.begin_class()
         plans.slide_shown.emit()
@@ -142,10 +184,11 @@ class PresenterMode(QObject):
         window.context.modes.enter(mode, has_hint=True)
 
     def _end_if_confirmed(self) -> None:
-        if self.end_prompt.label.isVisible():
+        """End only at the second Esc in a row, because many remotes send Esc and F5 in turns."""
+        if self.prompt.text == CONFIRM_END:
             self._end()
         else:
-            self.end_prompt.show_on(self.console or self._window)
+            self.say(CONFIRM_END)
 
     def arrange(self) -> None:
         """Show the title of the slide, and let the class answer the questions."""
@@ -158,9 +201,10 @@ class PresenterMode(QObject):
         window.headline.setVisible(show is not None)
         title = show.slide.title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.
-        self.title_card.show_title(
-            title, show.cache.faults.get(show.slide.content, "") if show else ""
-        )
+        fault = show.cache.faults.get(show.slide.content, "") if show else ""
+        if show and show.is_at_end:
+            title, fault = END_TITLE, ""
+        self.title_card.show_title(title, fault)
         # A lesson or a slide leaves no room for larger text in the *Why* band.
         before, self._reasons = self._reasons, 1.0 if teaches or show else _WHY_SCALE
         if before != self._reasons:
@@ -194,7 +238,7 @@ class PresenterMode(QObject):
         fill(window, projector)
         self._set_console(Console(window.context, self._plans, self._own_theme))
         assert self.console is not None
-        self.console.installEventFilter(self.end_prompt)
+        self.console.installEventFilter(self._keys)
         fill(self.console, next(screen for screen in screens if screen is not projector))
         self.console.refresh()
 
@@ -209,7 +253,7 @@ class PresenterMode(QObject):
         self._lessons.audience.set_votes_elsewhere(elsewhere=console is not None)
 
     def _close_console(self) -> None:
-        self.end_prompt.hide()
+        self.prompt.hide()
         if self.console is not None:
             self.console.remove()
             self._set_console(None)
@@ -220,6 +264,7 @@ class PresenterMode(QObject):
         state, area = self._before
         if self._plans.show is not None:
             self._plans.show.vote.close()
+            self._plans.show.leave_end()
         self._close_console()
         self._lessons.audience.set_polling(polling=False, enlarged=False)
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):

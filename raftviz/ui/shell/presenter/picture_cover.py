@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QPainter, QPaintEvent
-from PySide6.QtWidgets import QLabel, QWidget
+from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -26,10 +26,8 @@ class PictureCover(Overlay):
         self._is_projected, self._is_wanted = is_projected, False
         self.view = PictureView()
         column_layout(self, (self.view, 1), margins=0 if is_projected else 8)
-        self.end_mark = QLabel("End", self, margin=8)
-        self.end_mark.setAutoFillBackground(True)
         show.slide_shown.connect(self._want)
-        for signal in (show.changed, show.end_reached, self._plans.changed):
+        for signal in (show.changed, self._plans.changed):
             signal.connect(self._follow)
         if not is_projected:  # A teacher who works with the cluster must see it.
             session, adding = self._session, context.actions["add-slide"]
@@ -62,9 +60,8 @@ class PictureCover(Overlay):
             # The teacher has added or removed a slide. Open the current one when the plan is saved.
             QTimer.singleShot(0, self, lambda: show.open(show.number))
         is_shown = self._is_wanted and self._is_projected == self._plans.is_presenting
-        picture = show.picture if is_shown else None
+        picture = show.picture if is_shown and not show.is_at_end else None
         self.view.show_picture(picture, show.slide.title)
-        self.end_mark.setVisible(self._is_projected and show.is_at_end)
         (self.cover if picture else self.hide)()
 
     @guarded

@@ -32,7 +32,6 @@ class SlideLayout(QObject):
         self._text_scale = 1.0
         assert plans.show is not None
         self._signals = (
-            plans.show.end_reached,
             plans.show.vote.changed,
             plans.show.detours.changed,
             controller.state_changed,

@@ -17,6 +17,17 @@ def _set_homework(context: AppContext) -> None:
     context.open_dialog(AssignmentDialog(context))
 
 
+@requires("Present a slide with a cluster first.")
+def _presents_cluster(context: AppContext) -> bool:
+    show = context.get(ClassPlans).show
+    return show is not None and show.detours.is_presented()
+
+
+def _ask_what_if(context: AppContext) -> None:
+    if show := context.get(ClassPlans).show:
+        show.detours.offer_actions()
+
+
 def list_slides(context: AppContext) -> None:
     """Show the slides of the plan that was just opened."""
     from raftviz.ui.teaching.classes.slide_list import SlideList  # noqa: PLC0415 - rarely needed
@@ -43,5 +54,10 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(ClassPlans).next_slide(),
         requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
         formerly=("Next part of the class",),
+    ),
+    WindowCommand(
+        "what-if", "Presenter: what if…", "Lessons", ("/",),
+        "Answer a question of the class on a copy of the slide. Digits choose, and Esc returns to the slide.",
+        _ask_what_if, _presents_cluster,
     ),
 )  # fmt: skip

@@ -27,7 +27,7 @@ from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 
 _COMMANDS = (
     "present-next", "present-back", "present", "next-part", "blank", "spotlight", "poll",
-    "leave-mode", "swap-screens", "add-slide",
+    "leave-mode", "swap-screens", "add-slide", "what-if",
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 
@@ -123,7 +123,7 @@ class Console(QWidget):
             plans.changed,
             lessons.changed,
             show.ticked,
-            show.end_reached,
+            show.slide_shown,
             show.detours.changed,
             self.cluster.bar.choices_changed,
             show.vote.changed,
@@ -155,7 +155,7 @@ class Console(QWidget):
         self.following.setText(later[0].title[:80] if later else "This is the last slide.")
         preview = show.cache.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
-        self.cluster.setVisible(self._has_cluster)
+        self.cluster.setVisible(show.shows_cluster or bool(self.cluster.bar.choices))
         self.page.show_picture(show.picture, show.slide.title)
         self._show_poll()
         self._show_answer()
@@ -165,18 +165,9 @@ class Console(QWidget):
     def _keys_text(self) -> str:
         show = self._show
         key = f"{native_keys('Page Down')}: {show.forward_text}."
-        if show.is_at_end and not show.detours.current:
+        if show.is_at_end:
             key = AT_END
-        return f"{key} To try something else, click a server." if self._has_cluster else key
-
-    @property
-    def _has_cluster(self) -> bool:
-        if self._show.detours.current or self.cluster.bar.choices:
-            return True
-        run = self._lessons.run
-        return not self._show.is_only_title and (
-            run is None or (run.lesson.has_cluster and not run.current.story)
-        )
+        return f"{key} To try something else, click a server." if show.shows_cluster else key
 
     def _show_sentence(self) -> None:
         """Repeat the sentence of the slide, because the teacher faces the class."""

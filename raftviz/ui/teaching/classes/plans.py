@@ -102,12 +102,10 @@ class ClassPlans(QObject):
             self.slide_shown.emit()
 
     def next_slide(self) -> None:
-        """Show the next slide. After the last slide, close the class plan."""
-        if self.show is not None and self.show.number + 1 < len(self.show.slides):
+        """Skip the rest of the current slide."""
+        if self.show is not None:
             self.show.has_begun = True
-            self.show.open(self.show.number + 1)
-        else:
-            self.close()
+            self.show.next_slide()
 
     def _take(self, plan: "ClassPlan", number: int) -> "SlideShow":
         from raftviz.ui.teaching.classes.slide_show import SlideShow

@@ -107,7 +107,7 @@ class SlideList(QToolBar):
         add, more = QPushButton("Add slide"), QPushButton("More")
         add.setMenu(self.adding)
         more.setMenu(self.more)
-        self.from_start = push_button("Show from the start", self._show_from_start)
+        self.from_start = push_button("Show from the start", show.present_from_start)
         self.from_start.setProperty("primary", "true")
         self.from_here = push_button("", context.actions["present"].trigger)
         about = text_label(
@@ -124,14 +124,6 @@ class SlideList(QToolBar):
         plans.changed.connect(self.refresh)
         show.ticked.connect(self.refresh)
         show.ended.connect(self._remove)
-
-    def _show_from_start(self) -> None:
-        def present() -> None:
-            if not self._plans.is_presenting:  # A double click opens the slide twice.
-                self._show.restart_clock()
-                self._context.actions["present"].trigger()
-
-        self._show.open(0, then=present)
 
     def _remove(self) -> None:
         self._plans.changed.disconnect(self.refresh)

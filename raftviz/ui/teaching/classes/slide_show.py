@@ -19,6 +19,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.classes.vote_playback import VotePlayback, playable_vote
 from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.classes.what_if.other_answer import OtherAnswer
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _LAST = -1
@@ -30,8 +31,6 @@ class SlideShow(QObject):
 
     ticked = Signal()
     """Emitted each second, and when a preview is ready."""
-    end_reached = Signal()
-    """Emitted when ``forward`` finds no further slide."""
     ended = Signal()
     changed = Signal()
     """Emitted when the slides or the current slide have changed."""
@@ -61,7 +60,8 @@ class SlideShow(QObject):
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
         self.is_at_end = False
-        """Whether the teacher has tried to go past the last stop of the last slide."""
+        """Whether the class sees the end screen, which follows the last slide of a talk."""
+        self._is_presenting = is_presenting
         self._started_s = self._session.clock()
         self.has_begun = False
         """Whether the teacher has begun the class, and no longer only prepares it."""
@@ -71,6 +71,9 @@ class SlideShow(QObject):
         self.detours = Detours(context, lambda: is_presenting() and self.is_visible, self)
         self.detours.left.connect(self._restore_view)
         self.detours.leaving_slide.connect(self._focus_own_side)
+        self.detours.leaving_slide.connect(self.leave_end)
+        self.detours.choice_wanted.connect(self.leave_end)
+        self.other_answer = OtherAnswer(self.detours, self)
         self.vote = VotePlayback(context, self)
         self.vote.closed.connect(self._restore_view)
         self.vote.changed.connect(self._follow_panels)
@@ -92,7 +95,7 @@ class SlideShow(QObject):
     def take(self, slides: Sequence[Slide], number: int) -> None:
         """Replace the slides. The window still shows the same cluster."""
         self.slides, self.number = slides, number
-        self.is_at_end = False
+        self.leave_end()
         self.cache.take((*slides[number:], *slides[:number]))
         self._retitle()
         self.changed.emit()
@@ -143,6 +146,27 @@ class SlideShow(QObject):
         return is_open and self._opened == self.slide.content
 
     @property
+    def visible_slide(self) -> PreparedSlide | None:
+        """The run of the current slide, if the window shows it."""
+        return self.shown if self.is_visible else None
+
+    @property
+    def shows_cluster(self) -> bool:
+        """Whether the class sees a cluster, and not only a text, a picture or sliders."""
+        if self.is_only_title or self.is_at_end:
+            return False
+        slide = self.visible_slide
+        return slide is None or slide.shows_cluster or slide.session is not self._session.session
+
+    @property
+    def is_at_start(self) -> bool:
+        """Whether the window shows the first stop of the first slide."""
+        if self.number or self.is_at_end or self.vote.is_active:
+            return False
+        slide = self.visible_slide
+        return self.is_only_title or (slide is not None and self.stop is slide.stops[0])
+
+    @property
     def stop(self) -> Stop | None:
         """The stop whose text the class reads: the one to which the run plays, or at which it rests."""
         if (shown := self.shown) is None or shown.session is not self._session.session:
@@ -167,6 +191,16 @@ class SlideShow(QObject):
             self.slide_shown.emit()
 
     # The clock
+
+    def present_from_start(self) -> None:
+        """Begin the talk with the first slide, and restart the clock."""
+
+        def present() -> None:
+            if not self._is_presenting():  # A double click opens the slide twice.
+                self.restart_clock()
+                self._context.actions["present"].trigger()
+
+        self.open(0, then=present)
 
     def begin_class(self) -> None:
         """When the class is first presented, set the clock to the planned start of the current slide."""
@@ -207,7 +241,7 @@ class SlideShow(QObject):
         place = f"{self.number + 1} / {len(self.slides)}"
         if self.detours.current:
             return f"What if…?  ·  {place}"
-        return f"End  ·  {place}" if self.is_at_end else place
+        return "" if self.is_at_end else place
 
     def _forget_edited(self) -> None:
         shown = self.shown
@@ -222,6 +256,7 @@ class SlideShow(QObject):
         """Show a slide at the stop with this index. If the slide cannot be shown, say why."""
         self.detours.leave()
         self.vote.close()
+        self.other_answer.forget()
         self._stop_playing()
         slide, filing = self.slides[number], self._filing
 
@@ -317,16 +352,20 @@ class SlideShow(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, such as “show the next slide”."""
+        if self.other_answer.has_ended_page:
+            return "continue the talk"
+        if self.detours.current:
+            return self.detours.forward_text
         if self._is_playing_freely:
             return "stop the playback"
-        if self.detours.current:
-            return "return to the slide"
+        if self._target is None and self.other_answer.due_on(self.visible_slide):
+            return "show what the wrong answer causes"
         return self.vote.forward_text if self.vote.is_active else self._next_stop_text
 
     @property
     def _next_stop_text(self) -> str:
         shown = self.shown
-        leave = "show the next slide" if self.number + 1 < len(self.slides) else "mark the end"
+        leave = "show the next slide" if self.number + 1 < len(self.slides) else "show the end"
         if self._target is not None:
             return "skip the playback"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
@@ -353,20 +392,60 @@ class SlideShow(QObject):
     def _is_playing_freely(self) -> bool:
         """Whether the teacher has started a playback that leads to no stop."""
         has_goal = self._target is not None or self.vote.is_active
-        return self._session.session.playback.playing and bool(self.detours.current or not has_goal)
+        return self._session.session.playback.playing and not has_goal
 
     def forward(self) -> None:
         """Finish what is playing, or else play to the next stop. After the last stop, show the next slide."""
+        if self.other_answer.has_ended_page:
+            self.detours.leave()
+        elif self.is_at_end or self.detours.forward():
+            return
         if self._is_playing_freely:
             self.detours.rest()
-            return
-        if self.detours.leave():
             return
         self._focus_own_side()
         if self._target is not None and self.shown is not None:
             self._arrive(self.shown, self._target)
-        elif not (self.vote.forward() if self.vote.is_active else self._begin_vote()):
+            return
+        follows_vote = self.vote.forward() if self.vote.is_active else self._begin_vote()
+        if not (follows_vote or self.other_answer.page(self.visible_slide)):
             self._move(1)
+
+    def next_slide(self) -> None:
+        """Show the next slide. In a talk, the end screen follows the last one."""
+        if self.number + 1 < len(self.slides):
+            self.open(self.number + 1)
+        elif self._is_presenting() and not self.is_at_end:
+            self.detours.leave()
+            self.vote.close()
+            if self._target is not None and self.shown is not None:
+                self._arrive(self.shown, self._target)
+            self._session.pause()
+            self._show_end(shown=True)
+        else:
+            self._session.show_status("This was the last slide.")
+
+    def leave_end(self) -> None:
+        """Replace the end screen by the last slide."""
+        self._show_end(shown=False)
+
+    def _show_end(self, *, shown: bool) -> None:
+        if self.is_at_end != shown:
+            self.is_at_end = shown
+            self.slide_shown.emit()
+
+    def skip_slider_stops(self, by: int) -> None:
+        """Go to the last prepared position of the sliders, or for a negative ``by`` to the first one."""
+        if (shown := self.visible_slide) is None or shown.run is None:
+            return
+        place = shown.run.state.place[:-1]
+        same = [
+            at
+            for at, stop in enumerate(shown.stops)
+            if stop.state and stop.state.place[:-1] == place
+        ]
+        if same:
+            self._arrive(shown, same[-1] if by > 0 else same[0])
 
     def _begin_vote(self, *, at_end: bool = False) -> bool:
         """At a question, play the wrong answer of the class. Return False if there is nothing to play."""
@@ -375,10 +454,14 @@ class SlideShow(QObject):
 
     def back(self) -> None:
         """Go to the previous stop. At the first stop, show the end of the previous slide."""
+        if self.is_at_end:
+            self.leave_end()
+            return
         if self.detours.leave():
             return
         self._focus_own_side()
         self._stop_playing()
+        self.other_answer.forget()
         if self.vote.is_active:
             self.vote.back()
             return
@@ -404,12 +487,10 @@ class SlideShow(QObject):
                 return
             if self._leave_from(here, by):
                 return
-        if 0 <= self.number + by < len(self.slides):
-            self.open(self.number + by, 0 if by > 0 else _LAST)
-        elif by > 0:
-            self._session.show_status("This was the last slide.")
-            self.is_at_end = True
-            self.end_reached.emit()
+        if by > 0:
+            self.next_slide()
+        elif self.number:
+            self.open(self.number - 1, _LAST)
 
     def _leave_from(self, here: tuple[tuple[int, ...], int, float], by: int) -> bool:
         """Go to the next or previous stop from a position. Return False if the slide has no such stop."""
@@ -457,7 +538,7 @@ class SlideShow(QObject):
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()
         self._focus_own_side()
-        self._index, self.is_at_end = index, False
+        self._index = index
         selected = shown.selected
         shown.restore(shown.stops[index])
         self._refresh(shown)

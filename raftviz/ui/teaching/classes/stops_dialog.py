@@ -52,6 +52,10 @@ class StopsDialog(ScrollingDialog):
         self.only_bookmarks.setEnabled(True in rows)
         if True not in rows:
             self.only_bookmarks.setText("Stop only at bookmarks (this slide has none)")
+        self.other_answer = CheckBox("After the answer, play the wrong one")
+        self.other_answer.setChecked(choices.shows_other_answer)
+        if not any(stop.state and stop.state.is_asking for stop, _ in rows[False]):
+            self.other_answer.hide()
         self.list, self._preview = QListWidget(), QLabel()
         self.list.setAccessibleName("Stops")
         self.list.setMinimumWidth(260)
@@ -64,7 +68,13 @@ class StopsDialog(ScrollingDialog):
         self.save = buttons.addButton("Save", QDialogButtonBox.ButtonRole.AcceptRole)
         about = text_label("To remove a stop, clear its check mark.", tone="muted")
         left = column_layout(
-            None, self.only_bookmarks, (self.list, 1), about, self._unused_sentences(), margins=0
+            None,
+            self.only_bookmarks,
+            self.other_answer,
+            (self.list, 1),
+            about,
+            self._unused_sentences(),
+            margins=0,
         )
         right = column_layout(
             None,
@@ -102,7 +112,12 @@ class StopsDialog(ScrollingDialog):
     def _choices(self) -> StopChoices:
         sentences = {name: text for name, text in self._sentences.items() if text}
         removed = frozenset(self._removed)
-        return StopChoices(self.only_bookmarks.isChecked(), sentences, removed)
+        return StopChoices(
+            self.only_bookmarks.isChecked(),
+            sentences,
+            removed,
+            shows_other_answer=self.other_answer.isChecked(),
+        )
 
     def _fill_list(self) -> None:
         self.list.clear()

@@ -8,36 +8,26 @@ from time import perf_counter
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.teaching.lessons.answers import belief_text
-from raftviz.teaching.lessons.questions import DecisionQuestion
-from raftviz.teaching.lessons.slides.class_vote import WrongVote, wrong_vote
+from raftviz.teaching.lessons.slides.asked_question import asked_question
+from raftviz.teaching.lessons.slides.class_vote import WrongVote
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
-from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.hall_endings import HallEndings
-from raftviz.ui.teaching.classes.vote_stories import VoteStory, story_details
-from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
-
-SEARCHING = "raftviz is searching for the effects …"
+from raftviz.ui.teaching.classes.vote_stories import SEARCHING, VoteStory, following_answer
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:
     """Return the class's answer to the open question, if it is wrong and servers can follow it."""
     run = slide.run
-    question = run.current.question if run else None
-    if run is None or question is None or run.current.question_departure or not slide.has_cluster:
+    if run is None or (question := run.current.question) is None:
         return None
-    if not (
-        isinstance(question, DecisionQuestion) or any(option.belief for option in question.options)
-    ):
+    # Finding the right answer of another question can take long.
+    if question.kind != "decide" and not any(option.belief for option in question.options):
         return None
-    correct = slide.correct_answer(question)
-    vote = wrong_vote(question, run.lesson.servers, run.progress.poll, correct)
-    if vote is None or vote.belief in slide.session.history.hidden_variants:
-        return None
-    return vote if vote.is_playable else None
+    asked = asked_question(slide)
+    return asked.playable_vote if asked else None
 
 
 class VotePlayback(QObject):
@@ -96,24 +86,14 @@ class VotePlayback(QObject):
         if self._vote is None:
             return False
         self._stage.canvas.setFocus()  # The poll disappears, and Qt would frame the next widget.
-        if self._vote.belief:
-            assert slide.run is not None
-            played = of_belief(slide.run.session, self._vote.belief, story_details(slide.run))
-            self._tell(VoteStory(played, f"Suppose that {belief_text(self._vote.belief)}."))
-        else:
-            self._background.begin_now(self._searching(slide, self._vote))
+        self._background.begin_now(self._searching(slide, self._vote))
         self.changed.emit()
         return True
 
     def _searching(self, slide: PreparedSlide, vote: WrongVote) -> Generator[None, None, None]:
-        assert slide.run is not None
-        assert vote.decision is not None
-        home, start = slide.session, slide.run.current.position
-        found = yield from find_consequence(home.checker, start, vote.decision, int(vote.value))
-        details = story_details(slide.run)
-        self._tell(VoteStory(of_decision(home, start, vote.decision, found, details=details)))
-
-    def _tell(self, story: VoteStory) -> None:
+        asked = asked_question(slide)
+        assert asked is not None
+        story = VoteStory((yield from following_answer(asked, vote.value)))
         story.session.spoilers.is_slide = True
         story.go_after(0)
         self._controller.show_aside(story.session)

@@ -3,9 +3,22 @@
 A story begins with a still picture, which has the number 0. Its moves have the numbers from 1 on.
 """
 
+from collections.abc import Generator
+
+import attrs
+
 from raftviz.core.sim.details import Details
+from raftviz.teaching.lessons.answers import belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.decisions.played_consequence import PlayedConsequence
+from raftviz.teaching.lessons.slides.asked_question import AskedQuestion
+from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.teaching.decisions.played_consequence import (
+    PlayedConsequence,
+    of_belief,
+    of_decision,
+)
+
+SEARCHING = "raftviz is searching for the effects …"
 
 
 def story_details(run: LessonRun) -> Details:
@@ -13,12 +26,26 @@ def story_details(run: LessonRun) -> Details:
     return run.current.step.details.applied_to(run.session.spoilers.details)
 
 
-class VoteStory:
-    """A consequence that the teacher plays move by move. The ``premise`` precedes its first sentence."""
+def following_answer(
+    asked: AskedQuestion, value: float
+) -> Generator[None, None, PlayedConsequence]:
+    """Find the run in which servers follow a wrong answer, in small steps."""
+    home, decision = asked.slide.session, asked.decision
+    details = story_details(asked.run)
+    if decision is None:
+        belief = asked.question.belief(value)
+        played = of_belief(home, belief, details)
+        return attrs.evolve(played, opening=f"Suppose that {belief_text(belief)}. {played.opening}")
+    found = yield from find_consequence(home.checker, asked.start, decision, int(value))
+    return of_decision(home, asked.start, decision, found, details=details)
 
-    def __init__(self, consequence: PlayedConsequence, premise: str = "") -> None:
+
+class VoteStory:
+    """A consequence that the teacher plays move by move."""
+
+    def __init__(self, consequence: PlayedConsequence) -> None:
         self.session, self.endings = consequence.run, consequence.endings
-        self._captions = f"{premise} {consequence.opening}".strip(), *self.session.texts
+        self._captions = consequence.opening, *self.session.texts
         self.moves = len(self.session.texts)
 
     @property

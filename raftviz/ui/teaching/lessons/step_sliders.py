@@ -145,14 +145,30 @@ class StepSliders(Overlay):
         if focus in self._handles:
             self._chosen = self._handles.index(focus)
 
+    @property
+    def takes_arrows(self) -> bool:
+        """Whether the sliders are shown, and no question waits for its answer."""
+        return bool(self._handles) and self.isVisible() and not self._run.current.question
+
+    def press(self, key: int) -> bool:
+        """Move a slider for Left and Right, and choose it for Up and Down. Return whether anything changes."""
+        handles, controller = self._handles, self.controller
+        before = self._chosen, controller.positions
+        self._chosen = chosen = _CHOICES.get(key, self._chosen) % len(handles)
+        handles[chosen].setFocus(Qt.FocusReason.TabFocusReason)
+        controller.move(chosen, controller.positions[chosen] + _MOVES.get(key, 0))
+        return before != (chosen, controller.positions)
+
     def _takes_arrows_from(self, widget: QWidget) -> bool:
+        if self._lessons.audience.sees_slide:  # The talk decides whether an arrow pages instead.
+            return False
         takes_text = widget.inputMethodQuery(Qt.InputMethodQuery.ImCursorPosition) is not None
         if takes_text or widget.window().parent() or isinstance(widget, StepIndicator):
             return False
         if self._run.current.question:  # The arrow keys also choose answers.
             return widget in self._handles
         is_near = self._panel.isAncestorOf(widget) or self._stage.isAncestorOf(widget)
-        return is_near or widget is self.window() or self._lessons.audience.sees_slide
+        return is_near or widget is self.window()
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -167,8 +183,6 @@ class StepSliders(Overlay):
         if not (is_arrow and handles and self.isVisible() and self._takes_arrows_from(watched)):
             return False
         if event.type() == QEvent.Type.KeyPress:
-            self._chosen = chosen = _CHOICES.get(key, self._chosen) % len(handles)
-            handles[chosen].setFocus(Qt.FocusReason.TabFocusReason)
-            self.controller.move(chosen, self.controller.positions[chosen] + _MOVES.get(key, 0))
+            self.press(key)
         event.accept()
         return True

@@ -58,7 +58,7 @@ def test_stops_do_not_change_a_lesson_that_students_already_have():
 
 
 def test_an_unknown_edition_is_an_error():
-    with pytest.raises(ScriptError, match="“bookmarks”, “current”, both or nothing"):
+    with pytest.raises(ScriptError, match="“bookmarks”, “current”, “other-answer”"):
         read_choices(plan("edition 9").slides[0].stops)
 
 

@@ -35,6 +35,21 @@ message: RequestVote S3 -> S2
 
 DECISION = "[A voter](lesson:voter)"
 
+MOMENT = """**A moment**
+
+  ```{moment}
+  scenario: leader-crashes
+  to: 1 ms
+  ```
+
+  ```{predict} Can a server win without a committed entry?
+  - [x] No
+  - [ ] Yes `believes: no_log_check`
+  - [ ] Only on Mondays
+  shuffle: no
+  ```
+"""
+
 
 def ask(person: Person, folder: Path, slide: str, *, presents: bool = False) -> SlideShow:
     """Open a slide with its poll. The presenter mode takes long to start, so most tests omit it."""
@@ -64,7 +79,7 @@ def decide(person: Person, *, right: int, wrong: int) -> PollForm:
 
 
 def finish_search(show: SlideShow) -> None:
-    while show.vote.is_active and show.vote.story is None:
+    while show.other_answer.is_searching or (show.vote.is_active and show.vote.story is None):
         QApplication.processEvents()
 
 

@@ -57,6 +57,15 @@ def press(person: Person, *commands: str) -> None:
         person.window.command_actions[command].trigger()
 
 
+def click_remote(person: Person, *keys: str) -> None:
+    """Send keys to the widget with the focus, each after a rest."""
+    for key in keys:
+        QApplication.processEvents()
+        person.clock.now_s += 2
+        QTest.keySequence(QApplication.focusWidget() or person.window, key)
+    QApplication.processEvents()
+
+
 def dialog_of(person: Person) -> SlideDialog:
     return next(dialog for dialog in person.window.findChildren(SlideDialog) if dialog.isVisible())
 

@@ -156,7 +156,7 @@ class TestShowing:
         person.press("F12")
         assert "9:00" in show.progress_text
         person.press("F12")
-        assert person.window.class_plans.plan is None
+        assert person.window.class_plans.show is show
 
     @pytest.mark.slow
     def test_page_down_plays_to_the_candidate_and_then_to_the_leader(self, person: Person) -> None:

@@ -57,7 +57,7 @@ class TestKeys:
             assert person.window.context.arrangement.shown == shown
 
     def test_the_prompt_is_in_front_of_a_slide_with_only_a_title(self, person: Person) -> None:
-        window, label = person.window, person.window.presenter.end_prompt.label
+        window, label = person.window, person.window.presenter.prompt.label
         window.presenter.title_card.show_title("The end", "")
         person.press("Esc")
         QApplication.processEvents()
@@ -65,7 +65,7 @@ class TestKeys:
 
     def test_a_much_later_esc_asks_again(self, person: Person) -> None:
         person.press("Esc")
-        person.window.presenter.end_prompt.timer.timeout.emit()
+        person.window.presenter.prompt.timer.timeout.emit()
         person.press("Esc")
         assert person.window.presenter.showing
 
@@ -146,8 +146,8 @@ def test_with_two_screens_only_the_teacher_is_asked_to_end(person: Person) -> No
     present(person, "figure-8", 0)
     presenter = person.window.presenter
     QTest.keySequence(presenter.console, "Esc")
-    assert presenter.end_prompt.label.isVisible()
-    assert presenter.end_prompt.label.window() is presenter.console
+    assert presenter.prompt.label.isVisible()
+    assert presenter.prompt.label.window() is presenter.console
     QTest.keySequence(presenter.console, "Esc")
     assert not presenter.showing
 

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash, Partition
+from raftviz.ui.shell.presenter.mode import END_TITLE
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.teaching.classes.console import AT_END
@@ -167,7 +168,7 @@ class TestOnOneScreen:
         assert mark.text() == "What if…?  ·  1 / 4"
         show.open(3)
         show.forward()
-        assert person.window.presenter.title_card.mark.text() == "End  ·  4 / 4"
+        assert person.window.presenter.title_card.words.text() == END_TITLE
         show.open(0)
         assert mark.text() == "1 / 4"
         press(person, "present")

@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
 from tests.teaching.lessons.slides.decision_slides import INTRODUCTION, deciding
 from tests.ui.teaching.classes.class_votes import (
     DECISION,
+    MOMENT,
     ask,
     decide,
     finish_search,
@@ -28,21 +29,6 @@ from tests.ui.user import Person
 pytestmark = pytest.mark.slow
 
 __all__ = ["one_screen", "person"]
-
-MOMENT = """**A moment**
-
-  ```{moment}
-  scenario: leader-crashes
-  to: 1 ms
-  ```
-
-  ```{predict} Can a server win without a committed entry?
-  - [x] No
-  - [ ] Yes `believes: no_log_check`
-  - [ ] Only on Mondays
-  shuffle: no
-  ```
-"""
 
 
 @pytest.mark.usefixtures("one_screen")

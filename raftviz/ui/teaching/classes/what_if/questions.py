@@ -13,6 +13,6 @@ QUESTIONS: tuple[Callable[[AppContext, SlideShow], WhatIfOffer | None], ...] = (
     another_rule,
     other_size,
     #
-    # other answer
+    lambda _, show: show.other_answer.offer(show.visible_slide),
 )
 """Each function returns None if its question does not apply. Such questions come last, so the others keep their digits."""

@@ -1,0 +1,110 @@
+"""Shows what an answer to the slide's question causes, whether or not the class has voted for it."""
+
+from collections.abc import Generator
+from functools import partial
+from time import perf_counter
+
+from PySide6.QtCore import QObject
+
+from raftviz.core.session.detour import Detour
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.slides.asked_question import AskedQuestion, asked_question
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
+from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
+
+OTHER_ANSWER, TRY_ANSWER = "The other answer", "Try an answer"
+
+
+class OtherAnswer(QObject):
+    """Plays an answer as a what-if, so that the slide keeps its stop and its votes."""
+
+    def __init__(self, detours: Detours, parent: QObject) -> None:
+        super().__init__(parent)
+        self._detours = detours
+        self._search = BackgroundSteps(self, perf_counter)
+        self._waiting: Session | None = None
+        """The still picture that the class sees during the search."""
+        self._played: set[tuple[int, int]] = set()
+        """The places of the questions whose wrong answer the class has seen since the slide was opened."""
+        self._paged_title: str | None = None
+        """The title of the what-if that the forward key has begun."""
+        detours.changed.connect(self._follow)
+
+    def offer(self, slide: PreparedSlide | None) -> WhatIfOffer | None:
+        """Return the choice for *What if…*, or None if the slide has not asked a question."""
+        if (asked := asked_question(slide)) is None:
+            return None
+        # A list of only the wrong answers would give away the right one.
+        offers = [
+            WhatIfOffer(answer_words(asked.question, value), partial(self._show, asked, value))
+            for value in (asked.answers if asked.is_open else asked.wrong_answers)
+        ]
+        title = TRY_ANSWER if asked.is_open else OTHER_ANSWER
+        if len(offers) > 1:
+            return WhatIfOffer(title, lambda: offers)
+        only = offers[0].choose if offers else partial(self._show, asked, asked.correct)
+        return WhatIfOffer(title, only)
+
+    def due_on(self, slide: PreparedSlide | None) -> AskedQuestion | None:
+        """Return the answered question whose wrong answer the plan shows next, or None."""
+        asked = asked_question(slide) if slide and slide.choices.shows_other_answer else None
+        if asked is None or asked.is_open or asked.playable_vote or asked.place in self._played:
+            return None
+        return None if asked.worst_answer is None else asked
+
+    def page(self, slide: PreparedSlide | None) -> bool:
+        """Play the wrong answer as a part of the talk. Return False if none is due."""
+        if (asked := self.due_on(slide)) is None or asked.worst_answer is None:
+            return False
+        self._show(asked, asked.worst_answer)
+        self._paged_title = self._detours.title
+        return True
+
+    def forget(self) -> None:
+        """Let the forward key show the wrong answers again."""
+        self._played.clear()
+
+    @property
+    def is_searching(self) -> bool:
+        """Whether the class waits for the effects of an answer."""
+        return self._waiting is not None
+
+    @property
+    def has_ended_page(self) -> bool:
+        """Whether the story that ``page`` has begun is over, so that the talk goes on."""
+        story = self._detours.story
+        return bool(story and story.run.is_over and self._detours.title == self._paged_title)
+
+    def _follow(self) -> None:
+        if self._detours.current is None:
+            self._paged_title = None
+        if self._waiting is not None and self._detours.current is not self._waiting:
+            self._waiting = None
+            self._search.stop()
+
+    def _show(self, asked: AskedQuestion, value: float) -> None:
+        detours, slide = self._detours, asked.slide
+        title = f"What if the answer is “{answer_words(asked.question, value)}”?"
+        if asked.can_follow(value):
+            self._played.add(asked.place)
+            if asked.decision is not None:
+                detours.show(waiting := Detour(slide.session), title, SEARCHING)
+                self._waiting = waiting
+            self._search.begin_now(self._telling(asked, value, title))
+        elif slide.shows_cluster and not slide.session.is_recording:
+            detours.show(Detour(slide.session), title, asked.verdict(value))
+        else:
+            detours.refused.emit(asked.verdict(value))
+
+    def _telling(
+        self, asked: AskedQuestion, value: float, title: str
+    ) -> Generator[None, None, None]:
+        played = yield from following_answer(asked, value)
+        self._waiting = None
+        story = WhatIfStory(played.run, played.opening, played.endings[0].text, played.endings)
+        self._detours.tell(story, title)

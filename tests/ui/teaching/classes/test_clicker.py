@@ -1,0 +1,154 @@
+"""The keys of a presentation remote are enough to give a class."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLineEdit
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.ui.base.widgets.number_input import DigitsInput
+from raftviz.ui.shell.presenter.mode import END_TITLE, FIRST_SLIDE, LAST_SLIDE, TOO_SOON
+from raftviz.ui.shell.presenter.talk_keys import RUNNING, SLIDER_AT_END
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from tests.teaching.lessons.slider_lessons import plan_text
+from tests.ui.teaching.classes.class_votes import finish_search
+from tests.ui.teaching.classes.class_window import (
+    begin,
+    click_remote,
+    one_screen,
+    person,
+    projected,
+)
+from tests.ui.teaching.classes.what_if_bar import offered, present
+from tests.ui.teaching.lessons.lesson_panel import panel
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person"]
+
+PLANS = sorted(
+    path.name.partition(".")[0] for path in Path(__file__).parents[4].glob("lessons/*.plan.md")
+)
+
+
+@pytest.mark.usefixtures("one_screen")
+class TestOneScreen:
+    @pytest.mark.parametrize(("key", "number"), [("F5", 0), ("Shift+F5", 1)])
+    def test_f5_starts_the_talk(self, person: Person, key: str, number: int) -> None:
+        show = begin(person)
+        show.open(1)
+        click_remote(person, key)
+        assert (person.window.presenter.showing, show.number) == (True, number)
+
+    def test_before_the_talk_the_other_keys_keep_their_meaning(self, person: Person) -> None:
+        show = begin(person)
+        show.open(1)
+        click_remote(person, "B", "Home", "Left", "Up")
+        assert (person.window.presenter.blank.isVisible(), show.number) == (False, 1)
+
+    def test_a_key_that_cannot_move_the_talk_says_why(self, person: Person) -> None:
+        show = present(person, "figure-8", 0, 2)
+        for key, text in (("PgDown", TOO_SOON), ("F5", RUNNING)):
+            person.press(key)
+            assert (person.window.presenter.prompt.text, show.stop) == (text, show.shown.stops[2])
+        click_remote(person, "Home", "PgUp")
+        assert FIRST_SLIDE in projected(person)
+
+    def test_on_a_blank_screen_a_key_only_shows_the_slide_again(self, person: Person) -> None:
+        show, blank = present(person, "figure-8", 0, 2), person.window.presenter.blank
+        for key in ("B", ".", "PgDown", "Left", "F5", "Esc"):
+            click_remote(person, "B")
+            assert blank.isVisible()
+            click_remote(person, key)
+            assert (blank.isVisible(), show.stop) == (False, show.shown.stops[2]), key
+
+    def test_no_key_for_next_leads_past_the_end_screen(self, person: Person) -> None:
+        show = present(person, "figure-8", 0, -1)
+        for key in ("F12", "F12", "PgDown", "Right", "Down", "Space"):
+            click_remote(person, key)
+            assert END_TITLE in projected(person)
+        assert LAST_SLIDE in projected(person)
+        click_remote(person, "PgUp")
+        assert END_TITLE not in projected(person)
+        assert show.stop is show.shown.stops[-1]
+
+    def test_in_a_what_if_left_and_right_step(self, person: Person) -> None:
+        show = present(person, "figure-8", 0)
+        show.detours.perform(Crash(1))
+        show.detours.rest()
+        for key, is_up in (("Left", True), ("Right", False)):
+            click_remote(person, key)
+            show.detours.rest()
+            assert show.detours.current.moment.state.hosts[1].is_up == is_up
+
+    def test_a_key_offers_the_what_ifs_during_a_vote(self, person: Person) -> None:
+        present(person, "figure-8", 0, 2)
+        click_remote(person, "7", "/")
+        assert offered(person.window)
+
+    def test_a_text_field_keeps_its_keys(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        field = QLineEdit(person.window)
+        field.show()
+        field.setFocus()
+        click_remote(person, "B", "Home", ".")
+        assert field.text() == ".b"
+
+
+@pytest.mark.parametrize("screens", [1, 2])
+def test_the_arrows_and_home_page_from_the_field_of_a_poll(
+    person: Person, screens, request
+) -> None:
+    if screens == 1:
+        request.getfixturevalue("one_screen")
+    show = present(person, "figure-8", 0)
+    for key, stop in {"Right": 3, "Down": 3, "Left": 1, "Up": 1, "Home": 0}.items():
+        show.open(0, 2)
+        click_remote(person, "0")
+        assert isinstance(QApplication.focusWidget(), DigitsInput)
+        click_remote(person, key)
+        assert show.stop is show.shown.stops[stop], key
+
+
+@pytest.mark.usefixtures("one_screen")
+class TestSliders:
+    @pytest.fixture
+    def show(self, person: Person, tmp_path: Path, one_screen: None) -> SlideShow:
+        (tmp_path / "class.plan.md").write_text(plan_text(), encoding="utf-8")
+        show = begin(person)
+        click_remote(person, "F5")
+        return show
+
+    def test_right_leaves_a_slider_only_after_a_warning(self, person: Person, show) -> None:
+        positions = len(panel(person).sliders.controller.story.sliders[0].values)
+        click_remote(person, *["Right"] * positions)
+        assert SLIDER_AT_END in projected(person)
+        click_remote(person, "Right")
+        assert show.number == 1
+
+    def test_down_chooses_the_second_slider_and_then_pages(self, person: Person, show) -> None:
+        click_remote(person, "Down")
+        assert show.stop is show.shown.stops[0]
+        click_remote(person, "Down", "Down")
+        assert show.stop is show.shown.stops[2]
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+@pytest.mark.parametrize("plan", PLANS)
+def test_each_page_down_of_an_included_plan_shows_another_text(person: Person, plan: str) -> None:
+    person.window.class_plans.open(str(shipped_folder() / f"{plan}.plan.md"))
+    show, before = person.window.class_plans.show, None
+    click_remote(person, "F5")
+    for _ in range(300):
+        text = projected(person), show.stop and show.stop.sentence
+        assert text != before
+        if show.is_at_end:
+            break
+        before = text
+        click_remote(person, "PgDown")
+        finish_search(show)
+        if person.session.playback.playing:
+            click_remote(person, "PgDown")
+    assert show.is_at_end

@@ -1,0 +1,101 @@
+"""A class sees what a wrong answer causes, although the teacher has counted no hands."""
+
+from pathlib import Path
+
+import pytest
+
+from raftviz.teaching.lessons.slides.asked_question import RIGHT
+from raftviz.teaching.lessons.slides.stop_choices import read_choices
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.stops_dialog import StopsDialog, edit_stops
+from tests.teaching.lessons.slides.decision_slides import deciding
+from tests.ui.teaching.classes.class_votes import (
+    DECISION,
+    MOMENT,
+    ask,
+    decide,
+    finish_search,
+    skip_to_endings,
+)
+from tests.ui.teaching.classes.class_window import next_stop, person, press
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["person"]
+
+PAGED = "\n\n  ```{stops} other-answer\n  ```\n"
+
+
+def reveal(person: Person, folder: Path, slide: str) -> SlideShow:
+    show = ask(person, folder, slide)
+    while not show.shown.run.state.revealed:
+        next_stop(person)
+    return show
+
+
+def watch(person: Person, show: SlideShow) -> None:
+    finish_search(show)
+    while person.session.playback.playing:
+        person.wait(1)
+
+
+@pytest.mark.parametrize(
+    "slide",
+    [DECISION, MOMENT, deciding("RequestVote S3 -> S2")],
+    ids=["lesson", "belief", "moment"],
+)
+def test_after_the_answer_page_down_plays_the_harm(person: Person, tmp_path: Path, slide) -> None:
+    show = reveal(person, tmp_path, slide + PAGED)
+    answer = show.stop
+    press(person, "present-next")
+    watch(person, show)
+    assert person.session.violations
+    assert show.detours.endings.isVisible()
+    press(person, "present-next")
+    assert not show.detours.current
+    assert show.stop is not answer
+
+
+def test_a_plan_without_the_word_goes_on(person: Person, tmp_path: Path) -> None:
+    show = reveal(person, tmp_path, DECISION)
+    press(person, "present-next")
+    assert show.number == 1
+
+
+def test_the_harm_of_a_wrong_vote_is_not_played_twice(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION + PAGED)
+    decide(person, right=1, wrong=2)
+    skip_to_endings(person, show)
+    next_stop(person)
+    press(person, "present-next")
+    assert show.number == 1
+
+
+def test_as_a_what_if_it_returns_to_its_stop(person: Person, tmp_path: Path) -> None:
+    show = reveal(person, tmp_path, DECISION + PAGED)
+    answer = show.stop
+    show.other_answer.offer(show.shown).choose()
+    watch(person, show)
+    assert person.session.violations
+    press(person, "present-next")
+    assert show.stop is answer
+
+
+def test_an_open_question_offers_all_answers_and_stays_open(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, MOMENT)
+    right, believed, odd = show.other_answer.offer(show.shown).choose()
+    for offer, words in ((right, RIGHT), (believed, "Suppose"), (odd, "“No”")):
+        offer.choose()
+        assert words in person.window.controller.caption
+    press(person, "leave-mode")
+    assert show.stop.state.is_asking
+
+
+def test_edit_stops_stores_the_choice(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    edit_stops(person.window.context, person.window.class_plans, 0)
+    dialog = person.window.findChild(StopsDialog)
+    dialog.other_answer.click()
+    dialog.save.click()
+    assert read_choices(show.slide.stops).shows_other_answer
