@@ -29,6 +29,7 @@ from raftviz.teaching.lessons.final_test.question import (
 )
 from raftviz.teaching.puzzles.kinds import LEVELS, PUZZLES
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.search.random.random_user import RandomSource
 
 # Elections
@@ -477,21 +478,6 @@ _FUNCTIONS = {
     )
 }  # fmt: skip
 
-_LESSONS = {
-    "terms": "terms-and-heartbeats",
-    "step-down": "terms-and-heartbeats",
-    "one-vote": "a-leader-falls",
-    "majority": "a-leader-falls",
-    "up-to-date": "who-may-lead",
-    "consistency": "repairing-a-follower",
-    "conflicts": "repairing-a-follower",
-    "leader-commit": "replicating-a-command",
-    "follower-commit": "replicating-a-command",
-    "figure-8": "what-is-committed",
-    "saving": "what-must-be-on-disk",
-}
-"""The lesson that explains each topic of a round."""
-
 
 def final_test(number: int, title: str = "") -> str:
     """Return the test with this number, in the format of a lesson file."""
@@ -507,6 +493,11 @@ def prepare_questions(number: int) -> Generator[None, None, None]:
     for place in _places(number):
         _question(number, place)
         yield
+
+
+def _lesson_of(topic: str) -> str:
+    """Return the lesson that explains the topic of a round."""
+    return TOPICS[topic].place.lessons[0]
 
 
 def _places(number: int) -> range:
@@ -526,10 +517,10 @@ def _drafts(number: int, place: int) -> Iterator[_Question]:
     if kind in PUZZLES:
         is_first = all(kind_at(number, earlier)[0] != kind for earlier in range(place))
         level = LEVELS[1] if is_first else LEVELS[2]
-        yield RoundQuestion(_LESSONS[PUZZLES[kind].topic], draw_puzzle(kind, draw, level), noun)
+        yield RoundQuestion(_lesson_of(PUZZLES[kind].topic), draw_puzzle(kind, draw, level), noun)
         return
     if kind not in _FUNCTIONS:
-        yield RoundQuestion(_LESSONS[kind], round_in_test(number, kind, draw), noun)
+        yield RoundQuestion(_lesson_of(kind), round_in_test(number, kind, draw), noun)
         return
     random = RandomSource(KeyedRandom(number), place)
     while True:

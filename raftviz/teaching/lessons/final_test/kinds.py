@@ -29,6 +29,10 @@ _KINDS_OF_TOPICS = {
         "lost_entries", "figure-8", "leader-commit", SAFE, "follower-commit", LOSE, "entries_of_previous_terms", OCCUR,
     ),
     "persistence": ("restarted_server", "saving"),
+    "clients": ("clients",),
+    "reads": ("reads",),
+    "snapshots": ("snapshots",),
+    "members": ("members",),
 }  # fmt: skip
 """The questions that a test takes in turn for each chosen topic."""
 

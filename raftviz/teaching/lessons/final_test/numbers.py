@@ -27,13 +27,21 @@ QUESTIONS = 10
 
 MOST_QUESTIONS = 20
 
-TOPIC_NAMES = ("elections", "terms", "replication", "commit", "persistence")
+CORE_TOPICS = ("elections", "terms", "replication", "commit", "persistence")
+"""The topics of the paper's Figure 2. A test has these unless the teacher chooses others."""
+
+TOPIC_NAMES = (*CORE_TOPICS, "clients", "reads", "snapshots", "members")
 """The names of ``rounds.topics.SUBJECTS``. Their order is part of the numbers."""
 
 MINUTES = 20
 """The time in minutes that students need for a final test."""
 
 _FIRST_PERSONAL, _DRAWS, _SETS_OF_TOPICS = 300_000_000, 20_000, 32
+_FORMS = 64
+"""Room for each length as a test and as rounds.
+
+From the most significant part, a number has the further topics, this form, the core topics and the draw.
+"""
 
 
 @attrs.frozen
@@ -43,7 +51,7 @@ class Selection:
     The default stands for the final test.
     """
 
-    topics: tuple[str, ...] = TOPIC_NAMES
+    topics: tuple[str, ...] = CORE_TOPICS
     questions: int = QUESTIONS
     is_practice: bool = False
 
@@ -61,19 +69,24 @@ class Selection:
     def numbers(self) -> range:
         """The numbers of the personal tests with this selection."""
         topics = sum(1 << TOPIC_NAMES.index(name) for name in self.topics)
-        block = (2 * self.questions + self.is_practice) * _SETS_OF_TOPICS + topics
+        further, core = divmod(topics, _SETS_OF_TOPICS)
+        block = (further * _FORMS + 2 * self.questions + self.is_practice) * _SETS_OF_TOPICS + core
         return range(_FIRST_PERSONAL + block * _DRAWS, _FIRST_PERSONAL + (block + 1) * _DRAWS)
 
 
 def selection_of(number: int) -> Selection:
-    """Return the selection that the number of a test contains."""
+    """Return the selection that the number of a test contains. For other numbers, it can lack topics."""
     if old := old_selection(number):
         return Selection(old.topics, old.questions, old.is_practice)
     if number <= MAX_NUMBER:
         return Selection()
-    rest, topics = divmod((number - _FIRST_PERSONAL) // _DRAWS, _SETS_OF_TOPICS)
+    rest, core = divmod((number - _FIRST_PERSONAL) // _DRAWS, _SETS_OF_TOPICS)
+    further, form = divmod(rest, _FORMS)
+    topics = further * _SETS_OF_TOPICS + core
+    if not 0 < topics < 1 << len(TOPIC_NAMES):
+        return Selection(())
     names = tuple(name for at, name in enumerate(TOPIC_NAMES) if topics >> at & 1)
-    return Selection(names, rest // 2, bool(rest % 2))
+    return Selection(names, form // 2, bool(form % 2))
 
 
 def is_frozen_test(number: int) -> bool:

@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.final_test.generator import prepare_questions
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
 from raftviz.teaching.lessons.final_test.numbers import (
+    CORE_TOPICS,
     MOST_QUESTIONS,
     TOPIC_NAMES,
     Selection,
@@ -39,7 +40,7 @@ _STORED_ROUNDS = "Practice"
 
 
 def _title(kind: str, chosen: Selection) -> str:
-    if chosen.topics == TOPIC_NAMES:
+    if chosen.topics in (CORE_TOPICS, TOPIC_NAMES):
         return kind
     return f"{kind}: {', '.join(SUBJECTS[name][0] for name in chosen.topics)}"
 

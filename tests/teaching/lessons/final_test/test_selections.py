@@ -4,9 +4,11 @@ import pytest
 
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.final_test import pool
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
 from raftviz.teaching.lessons.final_test.numbers import (
+    CORE_TOPICS,
     MOST_QUESTIONS,
     TOPIC_NAMES,
     Selection,
@@ -16,9 +18,10 @@ from raftviz.teaching.lessons.final_test.numbers import (
 )
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.source import LessonText, final_test_source
 from raftviz.teaching.rounds.topics import SUBJECTS
-from tests.teaching.homework.graded_class import HEAD, assignment, submission, work
+from tests.teaching.homework.graded_class import HEAD, assignment, submission, with_pools, work
 
 PRACTICE = f"{HEAD}- 6 points: [A](test:practice?topics=terms,commit&questions=3)\n"
 
@@ -32,6 +35,8 @@ def test_tests_and_exams_have_the_same_topics():
     [
         Selection(),
         Selection(("elections",), 1),
+        Selection(("clients",), 1),
+        Selection(("commit", "members"), 7),
         Selection(TOPIC_NAMES, MOST_QUESTIONS, is_practice=True),
     ],
 )
@@ -44,7 +49,7 @@ def test_a_selection_survives_its_link_and_the_name_of_a_test(chosen):
 @pytest.mark.parametrize("edition", range(1, 6))
 def test_the_numbers_of_an_old_link_contain_its_selection(edition):
     chosen, numbers = read_link(f"test:practice?questions=20&edition={edition}")
-    assert chosen == Selection(TOPIC_NAMES, 20, is_practice=True)
+    assert chosen == Selection(CORE_TOPICS, 20, is_practice=True)
     for number in (numbers[0], numbers[-1]):
         assert selection_of(number_of_test(name_of_test(number))) == chosen
 
@@ -62,6 +67,7 @@ def test_a_number_without_a_selection_is_no_test(number):
         "test:personal?questions=3",
         "test:practice?topics=",
         "test:practice?topics=comit",
+        "test:practice?topics=reads",
         "test:practice?topic=commit",
         "test:practice?questions=0",
         "test:practice?edition=0",
@@ -115,6 +121,16 @@ def test_all_kinds_of_puzzles_are_graded(skill, points):
     text = (
         f"{HEAD}- 12 points: [A](test:practice?topics=replication,commit&questions=12&edition=3)\n"
     )
+    (item,) = score(assignment(text), submission(evidence=work(skill, text), text=text)).items
+    assert (item.points, item.fault) == (points, "")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("skill", "points"), [(1, 10), (0, 0)])
+def test_the_further_topics_are_graded_beside_a_core_topic(skill, points, monkeypatch):
+    monkeypatch.setattr(pool, "POOL_SIZE", 1)
+    plan = f"{HEAD}- 10 points: [A](test:questions?topics=commit,clients,reads,snapshots,members)\n"
+    text = with_pools(read_plan(plan.encode())).text
     (item,) = score(assignment(text), submission(evidence=work(skill, text), text=text)).items
     assert (item.points, item.fault) == (points, "")
 
