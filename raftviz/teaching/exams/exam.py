@@ -18,7 +18,7 @@ from raftviz.teaching.exams.question import (
 )
 from raftviz.teaching.exams.source import ExamSource
 from raftviz.teaching.puzzles.kinds import PUZZLES
-from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
+from raftviz.teaching.rounds.topics import BOXES, SUBJECTS, TOPICS
 
 TITLE = "Exam: The Raft Consensus Algorithm"
 EXAM_SUBJECTS = {**SUBJECTS, "puzzles": ("Puzzles about logs", (*PUZZLES,))}
@@ -91,6 +91,12 @@ class Exam:
     def groups(self) -> int:
         """The number of groups."""
         return len(self.questions[0].parts)
+
+    @property
+    def has_extensions(self) -> bool:
+        """Whether a question needs a rule that the paper's Figure 2 lacks."""
+        topics = (TOPICS.get(question.topic) for question in self.questions)
+        return any(topic.place.box not in BOXES for topic in topics if topic)
 
     def choices(self, seed: int, replaced: tuple[int, ...]) -> ExamChoices:
         """Return the choices that keep all questions but the ``replaced`` ones."""

@@ -118,7 +118,14 @@ def _draw_part(draw: DrawSituation, form: QuestionForm, seen: set[object]) -> Ex
                 raise
             continue
         given = part.given
-        numbers = (decision.case, given.servers, given.state[0], given.log, given.fields)
+        numbers = (
+            decision.case,
+            given.servers,
+            given.state[0],
+            given.log,
+            given.fields,
+            given.further,
+        )
         if numbers not in seen or attempt >= _DRAWS_FOR_VARIETY:
             seen.add(numbers)
             return part

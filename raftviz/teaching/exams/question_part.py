@@ -1,12 +1,12 @@
 """One part of an exam question: what the sheet shows of a decision, and what the key says about it.
 
 The shown values depend only on the kind of the decision and of the message, so their choice gives no answer
-away. They have the names of the paper's Figure 2.
+away. They have the names of the paper's Figures 2 and 13.
 """
 
+from collections.abc import Iterable
 from typing import Annotated
 
-import attrs
 from msgspec import Meta, Struct
 
 from raftviz.core.sim.decisions import decision as d
@@ -34,11 +34,14 @@ _PROMPTS = {
     d.SAVE: "Must {me} write to disk first?",
     d.COMMIT: "commitIndex of {me} afterwards:",
     d.DELETE: "Log afterwards:",
+    d.EXECUTE: "Does {me} execute the command?",
+    d.READ: "Does {me} answer the read now?",
+    d.KEEP: "Indexes of the entries that stay:",
 }
+_WITHOUT_LOG = (d.LEAD, d.STEP_DOWN, d.EXECUTE, d.READ)
 
 
-@attrs.frozen
-class Given:
+class Given(Struct, frozen=True, omit_defaults=True):
     """Everything that the sheet shows of a part.
 
     ``log`` and ``entries`` are the terms of the server's entries and of those in the message. They are
@@ -60,16 +63,18 @@ class Given:
     entries: LogTerms | None
     prompt: Text
     """The question, or the label of the field for the answer."""
+    further: Annotated[tuple[tuple[Text, Text], ...], Meta(max_length=3)] = ()
+    """The state that Figure 2 lacks, such as the sessions. Each pair of a name and a value gets a line."""
 
 
 class ExamPart(Struct, frozen=True, tag="decision"):
     """A situation, Raft's ``answer``, the ``rule`` behind it, and the ``reason``, which applies the rule.
 
-    The answer is yes or no, a commit index, or the terms of a log.
+    The answer is yes or no, a commit index, the terms of a log, or the indexes of entries in words.
     """
 
     given: Given
-    answer: bool | Number | LogTerms
+    answer: bool | Number | LogTerms | Text
     rule: Text
     reason: Text
 
@@ -79,9 +84,11 @@ def part_of(asked: str, decision: OpenDecision, after: Server, servers: int) -> 
 
     ``decision`` has the reason, and ``after`` is the server after it has handled the message.
     """
-    answer: bool | int | tuple[int, ...]
+    answer: bool | int | tuple[int, ...] | str
     if asked == d.DELETE:
         answer = _terms(after)
+    elif asked == d.KEEP:
+        answer = ", ".join(str(entry.index) for entry in after.log) or "none"
     elif asked == d.COMMIT:
         answer = after.commit_index
     else:
@@ -107,31 +114,68 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
     if asked == d.COMMIT and isinstance(role, Leader):
         others = (server for server in range(1, servers + 1) if server != me.id)
         progress = [(name(other), str(role.match_index.get(other, 0))) for other in others]
-    has_log = asked not in (d.LEAD, d.STEP_DOWN)
+    has_log = asked not in _WITHOUT_LOG
     entries = None
     if has_log and isinstance(message, messages.AppendEntriesRequest):
         entries = tuple(entry.term for entry in message.entries)
-    kind, fields = _message(message, asked)
+    kind, sender, fields = _received(asked, decision)
+    is_counting = asked in (d.LEAD, d.READ) or bool(progress)
     return Given(
         asked,
         name(me.id),
         role_name(me),
-        servers if asked == d.LEAD or progress else 0,
+        servers if is_counting and not decision.members.outgoing else 0,
         (*state,),
         (*map(name, sorted(voters)),),
         (*progress,),
         _terms(me) if has_log else None,
         kind,
-        name(decision.flight.source),
-        tuple((key, str(number).lower()) for key, number in fields.items()),
+        sender,
+        (*fields.items(),),
         entries,
         _PROMPTS[asked].format(me=name(me.id)),
+        (*_further_state(decision).items(),),
     )
+
+
+def _further_state(decision: OpenDecision) -> dict[str, str]:
+    if due := decision.execution:
+        sessions = sorted(f"{name(client)} = {last}" for client, last in due.sessions.items())
+        state = {"last serial number in each session": ",  ".join(sessions) or "none"}
+        for entry in decision.server.log.slice(due.index - 1, due.index - 1):
+            if entry.command:
+                state["previous entry"] = f"{entry.text} from {name(entry.command.client)}"
+        return state
+    if read := decision.read:
+        return {
+            "readIndex of the waiting read": str(read.pending.index),
+            "lastApplied after this response": str(read.applied),
+            "responses so far to requests sent after the read": _listed(read.confirmed) or "none",
+        }
+    if old := decision.members.outgoing:
+        return {"members": f"old = {_listed(old)};  new = {_listed(decision.members.voters)}"}
+    return {}
+
+
+def _listed(servers: Iterable[int]) -> str:
+    return ", ".join(map(name, sorted(servers)))
+
+
+def _received(asked: str, decision: OpenDecision) -> tuple[str, str, dict[str, str]]:
+    """Return the name, the sender and the fields of a message, or of the entry that the server applies."""
+    if due := decision.execution:
+        fields = {"command": due.command.text, "serial number": str(due.command.serial)}
+        return f"Committed entry {due.index}", name(due.command.client), fields
+    kind, numbers = _message(decision.flight.message, asked)
+    fields = {key: str(number).lower() for key, number in numbers.items()}
+    if read := decision.read:
+        fields["request sent"] = "after the read" if read.is_fresh else "before the read"
+    return kind, name(decision.flight.source), fields
 
 
 def _message(message: messages.Message, asked: str) -> tuple[str, dict[str, int]]:
     """Return the name of a message, and the fields that a decision can depend on."""
-    has_log = asked != d.STEP_DOWN
+    has_log = asked not in _WITHOUT_LOG
     match message:
         case messages.RequestVoteRequest():
             last = {"lastLogIndex": message.last_log_index, "lastLogTerm": message.last_log_term}
@@ -140,6 +184,12 @@ def _message(message: messages.Message, asked: str) -> tuple[str, dict[str, int]
             return "RequestVote response", {
                 "term": message.term,
                 "voteGranted": message.vote_granted,
+            }
+        case messages.InstallSnapshotRequest():
+            return "InstallSnapshot", {
+                "term": message.term,
+                "lastIncludedIndex": message.last_included_index,
+                "lastIncludedTerm": message.last_included_term,
             }
         case messages.AppendEntriesRequest():
             fields = {"prevLogIndex": message.prev_log_index, "prevLogTerm": message.prev_log_term}

@@ -4,6 +4,7 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.raft import messages
 from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Candidate, Server
 
@@ -20,6 +21,10 @@ _COPIES = (
     "A leader commits an entry of its own term once a majority stores it, and no earlier (§5.3)."
 )
 _SAVE = "A server must write before it responds only if currentTerm, votedFor or its log changes (Figure 2)."
+_ONCE = "A server executes a command only if its serial number is higher than the last one of the same client (§8)."
+_SNAPSHOT = "The entries after a snapshot stay only if the log has its last entry, with the same index and term (§7)."
+_JOINT_VOTES = "A candidate needs a majority of the old and a majority of the new members (§6)."
+_JOINT_COPIES = "An entry needs a majority of the old and a majority of the new members (§6)."
 
 RULES = {
     d.STALE_CANDIDATE: _STALE,
@@ -46,6 +51,17 @@ RULES = {
     d.OWN_TERM_ON_TOP: "A majority commits an entry of the leader's term, and with it all entries before it (§5.4.2).",
     d.UNSAVED: "Changes of currentTerm, votedFor and the log must be on disk before the response (Figure 2).",
     d.ALL_SAVED: _SAVE,
+    d.NEW_REQUEST: _ONCE,
+    d.REPEATED_REQUEST: _ONCE,
+    d.READ_CONFIRMED: "A leader answers once a majority has confirmed it after the read, and lastApplied ≥ readIndex (dissertation §6.4).",
+    d.READ_UNCONFIRMED: "A majority must respond to requests that the leader sent after the read (§8).",
+    d.READ_BEHIND: "A leader must apply all entries up to readIndex before it answers (dissertation §6.4).",
+    d.SNAPSHOT_MATCHES: _SNAPSHOT,
+    d.SNAPSHOT_CONFLICTS: _SNAPSHOT,
+    d.JOINT_ENOUGH_VOTES: _JOINT_VOTES,
+    d.JOINT_TOO_FEW_VOTES: _JOINT_VOTES,
+    d.JOINT_ENOUGH_COPIES: _JOINT_COPIES,
+    d.JOINT_TOO_FEW_COPIES: _JOINT_COPIES,
 }
 """For each reason of Raft, the rule that a student's answer must name."""
 
@@ -55,6 +71,19 @@ def applied_rule(decision: OpenDecision, after: Server, servers: int) -> str:
 
     A refusal needs only the check that fails, but consent needs all checks.
     """
+    message = decision.flight.message
+    if decision.execution:
+        return _serial_numbers(decision.execution)
+    if decision.read:
+        return _read(decision, decision.read, servers)
+    if isinstance(message, messages.InstallSnapshotRequest):
+        return _snapshot(decision.server, message)
+    if decision.members.outgoing:
+        return _joint_consensus(decision, after)
+    return _in_figure_2(decision, after, servers)
+
+
+def _in_figure_2(decision: OpenDecision, after: Server, servers: int) -> str:
     me, message = decision.server, decision.flight.message
     if isinstance(message, messages.AppendEntriesResponse) and decision.name == d.COMMIT:
         return _copies(me, after, servers)
@@ -200,3 +229,63 @@ def _why_unchanged(me: Server, request: messages.Message) -> str:
     if me.log.term_at(request.last_new_index) == request.entries[-1].term:
         return f"the log already has entry {request.last_new_index} of the request"
     return f"{name(me.id)} rejects the request"
+
+
+def _serial_numbers(due: d.DueCommand) -> str:
+    client, serial = name(due.command.client), due.command.serial
+    if last := due.sessions.get(due.command.session_key):
+        return f"Serial number {serial} {_sign(serial, last)} {last}, the last one of {client}."
+    return f"{client} has no session yet, so its serial number {serial} is new."
+
+
+def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
+    applied = _compared("lastApplied", read.applied, "readIndex", read.pending.index)
+    if decision.case is d.READ_BEHIND:
+        return f"{applied}."
+    sender, earlier = decision.flight.source, {decision.server.id, *read.confirmed}
+    if not read.is_fresh:
+        return f"The request to {name(sender)} is older than the read. This leaves {_counted(earlier, servers)}."
+    again = f"{name(sender)} counts only once. " * (sender in earlier)
+    confirmed = f"{again}The leader counts {_counted({*earlier, sender}, servers)}"
+    return f"{confirmed}, and {applied}." if decision.right else f"{confirmed}."
+
+
+def _snapshot(me: Server, request: messages.InstallSnapshotRequest) -> str:
+    index, wanted = request.last_included_index, request.last_included_term
+    if (term := me.log.term_at(index)) == wanted:
+        return (
+            f"Entry {index} has term {term} = lastIncludedTerm {wanted}, so the later entries stay."
+        )
+    return (
+        f"Entry {index} has term {term} ≠ lastIncludedTerm {wanted}, so the whole log is discarded."
+    )
+
+
+def _joint_consensus(decision: OpenDecision, after: Server) -> str:
+    me, members, response = decision.server, decision.members, decision.flight.message
+    if isinstance(response, messages.RequestVoteResponse):
+        assert isinstance(me.role, Candidate)
+        votes = {*me.role.granted, *[decision.flight.source] * response.vote_granted}
+        return f"The votes are from {_old_and_new(votes, members)}."
+    matches = {**after.as_leader.match_index, me.id: me.log.last_index}
+
+    def holders(index: int) -> str:
+        return _old_and_new({server for server in matches if matches[server] >= index}, members)
+
+    committed, sentences = after.commit_index, []
+    if committed > me.commit_index:
+        sentences.append(f"Entry {committed} is on {holders(committed)}.")
+    if committed < me.log.last_index:
+        later = range(committed + 1, me.log.last_index + 1)
+        own = next(index for index in later if me.log.term_at(index) == me.current_term)
+        which = ", the first of the leader's term," * (own > later[0])
+        sentences.append(f"Entry {own}{which} is only on {holders(own)}.")
+    return " ".join(sentences)
+
+
+def _old_and_new(group: set[int], members: Configuration) -> str:
+    old, new = (
+        f"{len(group & {*voters})} of {len(voters)}"
+        for voters in (members.outgoing, members.voters)
+    )
+    return f"{STANDARD_NAMING.names(sorted(group))}: {old} old and {new} new members"

@@ -1,6 +1,7 @@
 """The key of an exam is Raft's answer to what the sheet shows, and groups get the same cases in other orders."""
 
 import re
+from functools import partial
 from random import Random
 
 import pytest
@@ -8,16 +9,62 @@ import pytest
 from raftviz.compat.rounds.exams import source_of_edition
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam, topics_of
-from raftviz.teaching.exams.question import CURRENT_SOURCE, MOST_GROUPS, ExamQuestion, _orders
+from raftviz.teaching.exams.question import (
+    CURRENT_SOURCE,
+    MOST_GROUPS,
+    ExamQuestion,
+    _draw_part,
+    _orders,
+)
 from raftviz.teaching.exams.question_part import Given
 from raftviz.teaching.exams.reasons import RULES
 from raftviz.teaching.puzzles.kinds import OCCUR
+from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.situation import RoundSituation
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
 
 ON_CLOCK = source_of_edition(1)
 
 
 def solve(given: Given) -> object:
+    """Answer a part from the values on the sheet alone."""
+    shown = dict((*given.state, *given.fields, *given.further))
+    if given.decision == "execute":
+        sessions = dict(re.findall(r"(C\d) = (\d+)", shown["last serial number in each session"]))
+        return int(shown["serial number"]) > int(sessions.get(given.sender, 0))
+    if given.decision == "read":
+        index, applied, responses = (text for _, text in given.further)
+        counted = {given.server, *re.findall(r"S\d", responses)}
+        if shown["request sent"] == "after the read":
+            counted.add(given.sender)
+        return 2 * len(counted) > given.servers and int(applied) >= int(index)
+    if given.decision == "keep":
+        index = int(shown["lastIncludedIndex"])
+        later = ", ".join(map(str, range(index + 1, len(given.log) + 1)))
+        return later if given.log[index - 1] == int(shown["lastIncludedTerm"]) else "none"
+    return solve_joint(given, shown) if "members" in shown else solve_figure_2(given)
+
+
+def solve_joint(given: Given, shown: dict[str, str]) -> object:
+    def is_enough(servers: set[str]) -> bool:
+        groups = ({*re.findall(r"S\d", text)} for text in shown["members"].split(";"))
+        return all(2 * len(servers & group) > len(group) for group in groups)
+
+    assert shown["term"] == shown["currentTerm"]
+    if given.decision == "lead":
+        return shown["voteGranted"] == "true" and is_enough({*given.votes, given.sender})
+    match = dict(given.progress)
+    match |= {given.sender: shown["last confirmed index"], given.server: len(given.log)}
+    committed = [
+        index
+        for index, term in enumerate(given.log, 1)
+        if term == int(shown["term"])
+        and is_enough({server for server in match if int(match[server]) >= index})
+    ]
+    return max([int(shown["commitIndex"]), *committed])
+
+
+def solve_figure_2(given: Given) -> object:
     """Answer a part with the paper's Figure 2, from the values on the sheet alone."""
     shown = {
         name: int(text) if text.isdigit() else text for name, text in (*given.state, *given.fields)
@@ -77,6 +124,24 @@ def test_the_parts_of_a_question_are_different_cases(topic: str) -> None:
         (re.sub(r"\d", "", part.reason), part.given.entries == ()) for part in question.parts[0]
     }
     assert len(cases) == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
+def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str) -> None:
+    def draw(recipe, chance):
+        situation = RoundSituation(recipe, chance, past_leaders=5)
+        return situation.decision, situation.world
+
+    for recipe in RECIPES[topic]:
+        part = _draw_part(partial(draw, recipe, Random(1)), TOPICS[topic].form, set())
+        assert part.answer == solve(part.given), recipe
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["terms", "reads"])
+def test_only_an_exam_beyond_figure_2_has_extensions(topic: str) -> None:
+    assert draw_exam(ExamChoices((topic,), 1, 1, seed=1)).has_extensions == (topic == "reads")
 
 
 def test_each_group_has_its_own_order() -> None:

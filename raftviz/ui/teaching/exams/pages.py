@@ -33,7 +33,7 @@ _INSTRUCTIONS = (
         "for naming the given values that decide."
     ),
     (
-        "The servers follow Figure 2 of the Raft paper, without extensions. The number of servers includes the leader. "
+        "The servers follow Figure 2 of the Raft paper, {extensions}. The number of servers includes the leader. "
         "The term, vote and log shown are already on the server's disk."
     ),
     "Each tile is one log entry, and shows the entry's term: t3 means term 3. Log indexes start at 1.",
@@ -78,6 +78,14 @@ class ExamSheet:
         if len(pages) % 2 and self.exam.groups > 1 and not self.is_key:
             pages.append([])
         return pages
+
+    @property
+    def instructions(self) -> list[str]:
+        """What the first page tells the students."""
+        extensions = "without extensions"
+        if self.exam.has_extensions:
+            extensions = "and the extension that a question names"
+        return [text.format(extensions=extensions) for text in _INSTRUCTIONS]
 
     def question_boxes(self, page: int) -> dict[int, QRectF]:
         """Return the area of each question on a page, by its index."""
@@ -151,7 +159,7 @@ class ExamSheet:
             QRectF(left, y, _WIDTH, 18), heading if self.is_key else "Instructions", 14, bold=True
         )
         y += 23
-        for text in _SCORING if self.is_key else _INSTRUCTIONS:
+        for text in _SCORING if self.is_key else self.instructions:
             paper.text(QRectF(left + 4, y, 12, 32), "•", 12, TOP)
             y = paper.text(QRectF(left + 18, y, _WIDTH - 18, 32), text, 12, TOP).bottom() + 4
 

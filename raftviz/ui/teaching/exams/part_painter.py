@@ -62,16 +62,21 @@ def _paint_given(paper: Paper, left: float, y: float, given: Given) -> None:
     first = QRectF(left, y, _PICTURE, _TEXT_LINE)
     first.setLeft(paper.text(first, f"{given.server} ({role}):", 12, bold=True).right() + 6)
     paper.text(first, _listed(given.state), 12)
-    y += _TEXT_LINE
-    if given.votes or given.progress:
-        votes = f"votes so far: {', '.join(given.votes)}"
-        text = votes if given.votes else f"matchIndex:  {_listed(given.progress)}"
-        paper.text(QRectF(left, y, _PICTURE, _TEXT_LINE), text, 12)
-        y += _TEXT_LINE
+    lines = [f"{name}:  {value}" for name, value in given.further]
+    if given.votes:
+        lines.append(f"votes so far: {', '.join(given.votes)}")
+    elif given.progress:
+        lines.append(f"matchIndex:  {_listed(given.progress)}")
+    is_crowded = len(lines) > 1 and given.log is not None
+    spacing, gap = (14, 3) if is_crowded else (_TEXT_LINE, 8)
+    y += spacing
+    for line in lines:
+        paper.text(QRectF(left, y, _PICTURE, _TEXT_LINE), line, 12)
+        y += spacing
     if given.log is not None:
         rows = printed_rows({RowHead(given.server, "log"): Log.of_terms(*given.log)})
         y = paper.pieces(left, y - 2, rows)
-    _paint_message(paper, QRectF(left, y + 8, _PICTURE, 46), given)
+    _paint_message(paper, QRectF(left, y + gap, _PICTURE, 46), given)
 
 
 def _paint_message(paper: Paper, box: QRectF, given: Given) -> None:
@@ -114,8 +119,9 @@ def _paint_decision(paper: Paper, box: QRectF, part: ExamPart, *, is_key: bool) 
             if is_key and is_right:
                 paper.cross(square)
     else:
-        label.setWidth(box.width() - 50)
-        field = QRectF(box.right() - 44, top - 2, 44, 22)
+        width = 100 if isinstance(answer, str) else 44
+        label.setWidth(box.width() - width - 6)
+        field = QRectF(box.right() - width, top - 2, width, 22)
         paper.frame(field)
         paper.text(field, str(answer) if is_key else "", 15, CENTER, bold=True)
     paper.text(label, part.given.prompt, 12)
