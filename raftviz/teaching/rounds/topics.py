@@ -134,7 +134,7 @@ _TOPICS = (
         RulePlace(_CLIENTS, "", ("clients",)),
         QuestionForm(
             "Applying a command",
-            "A server applies a committed entry. Decide whether its state machine executes the command.",
+            "A server with client sessions applies a committed entry. Decide whether its state machine executes the command.",
         ),
     ),
     Topic(
@@ -150,7 +150,7 @@ _TOPICS = (
         RulePlace(_LONG_RUNS, "", ("snapshots",)),
         QuestionForm(
             "Installing a snapshot",
-            "A server receives a complete snapshot, and installs it. Decide which entries stay in its log.",
+            "A server receives a complete snapshot, and installs it. Give the entries that stay in its log, or write “none”.",
         ),
     ),
     Topic(
@@ -158,7 +158,7 @@ _TOPICS = (
         RulePlace(_LONG_RUNS, "", ("changing-members",)),
         QuestionForm(
             "Changing the members",
-            "A server in joint consensus receives a response. Decide how it reacts.",
+            "The server stays in joint consensus. A “last confirmed index” says how far a follower's log matches the leader's.",
         ),
     ),
 )  # fmt: skip
