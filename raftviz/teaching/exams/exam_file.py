@@ -2,8 +2,9 @@
 
 import json
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import msgspec
 
@@ -39,8 +40,12 @@ def is_saved_in(path: Path, exam: Exam) -> bool:
 
 
 def exam_data(exam: Exam) -> bytes:
-    """Return the content of the file of an exam."""
-    values = {"format": _FORMAT, "version": _VERSION, **msgspec.to_builtins(exam)}
+    """Return the content of the file of an exam. Parts without further state omit that field."""
+    values: dict[str, Any] = {"format": _FORMAT, "version": _VERSION, **msgspec.to_builtins(exam)}
+    for question in values["questions"]:
+        for part in chain(*question["parts"]):
+            if "given" in part and not part["given"]["further"]:
+                del part["given"]["further"]
     return f"{json.dumps(values, ensure_ascii=False)}\n".encode(errors="replace")
 
 

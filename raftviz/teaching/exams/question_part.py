@@ -7,6 +7,7 @@ away. They have the names of the paper's Figures 2 and 13.
 from collections.abc import Iterable
 from typing import Annotated
 
+import attrs
 from msgspec import Meta, Struct
 
 from raftviz.core.sim.decisions import decision as d
@@ -38,10 +39,12 @@ _PROMPTS = {
     d.READ: "Does {me} answer the read now?",
     d.KEEP: "Indexes of the entries that stay:",
 }
+_CONFIRMED = "last confirmed index"
 _WITHOUT_LOG = (d.LEAD, d.STEP_DOWN, d.EXECUTE, d.READ)
 
 
-class Given(Struct, frozen=True, omit_defaults=True):
+@attrs.frozen
+class Given:
     """Everything that the sheet shows of a part.
 
     ``log`` and ``entries`` are the terms of the server's entries and of those in the message. They are
@@ -170,6 +173,9 @@ def _received(asked: str, decision: OpenDecision) -> tuple[str, str, dict[str, s
     fields = {key: str(number).lower() for key, number in numbers.items()}
     if read := decision.read:
         fields["request sent"] = "after the read" if read.is_fresh else "before the read"
+    if decision.members.outgoing and _CONFIRMED in fields:
+        # The task also covers elections, so it does not explain this field.
+        fields["log matches up to index"] = fields.pop(_CONFIRMED)
     return kind, name(decision.flight.source), fields
 
 
@@ -197,5 +203,5 @@ def _message(message: messages.Message, asked: str) -> tuple[str, dict[str, int]
                 fields["leaderCommit"] = message.leader_commit
             return "AppendEntries", {"term": message.term} | (fields if has_log else {})
     assert isinstance(message, messages.AppendEntriesResponse)
-    stored = {"last confirmed index": message.match_index} if has_log else {}
+    stored = {_CONFIRMED: message.match_index} if has_log else {}
     return "AppendEntries response", {"term": message.term, "success": message.success} | stored

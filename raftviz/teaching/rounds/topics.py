@@ -158,7 +158,7 @@ _TOPICS = (
         RulePlace(_LONG_RUNS, "", ("changing-members",)),
         QuestionForm(
             "Changing the members",
-            "The server stays in joint consensus. A “last confirmed index” says how far a follower's log matches the leader's.",
+            "A server in joint consensus receives a response. Decide how it reacts while it uses the members shown.",
         ),
     ),
 )  # fmt: skip

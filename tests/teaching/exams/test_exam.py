@@ -54,7 +54,7 @@ def solve_joint(given: Given, shown: dict[str, str]) -> object:
     if given.decision == "lead":
         return shown["voteGranted"] == "true" and is_enough({*given.votes, given.sender})
     match = dict(given.progress)
-    match |= {given.sender: shown["last confirmed index"], given.server: len(given.log)}
+    match |= {given.sender: shown["log matches up to index"], given.server: len(given.log)}
     committed = [
         index
         for index, term in enumerate(given.log, 1)
