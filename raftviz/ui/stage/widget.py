@@ -20,8 +20,9 @@ from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
-from raftviz.ui.stage.model.state import StageState, stage_state, without_bug_badge
+from raftviz.ui.stage.model.state import StageState, outlined, stage_state, without_bug_badge
 from raftviz.ui.stage.ring.widget import ClusterCanvas
+from raftviz.ui.stage.slide_outline import SlideOutline
 
 
 class Stage(QWidget):
@@ -41,6 +42,7 @@ class Stage(QWidget):
         self._violations: tuple[Violation, ...] = ()
         self._is_playing = self._has_reduced_motion = False
         self._has_bug_badge = self._has_empty_logs = self._has_outlines = True
+        self._slide: SlideOutline | None = None
         self._theme = LIGHT
         self._frame: StageFrame | None = None
         self._settled = 0
@@ -136,6 +138,8 @@ class Stage(QWidget):
             state = stage_state(moment, self._violations, preview)
             if not self._has_bug_badge:
                 state = without_bug_badge(state)
+            if self._slide:
+                state = outlined(state, self._slide.ring)
             self._state, self._state_of = state, of
         clock = AT_REST
         if not self._has_reduced_motion and not moment.secrecy.viewpoint:
@@ -169,13 +173,21 @@ class Stage(QWidget):
             self._has_empty_logs = shown
             self._place_parts()
 
+    def set_slide_outline(self, outline: SlideOutline | None) -> None:
+        """Keep one layout for all stops of a slide. After None, the stage has room for any run again."""
+        if outline is not self._slide:
+            self._slide, self._state = outline, None
+            self.logs.outline = outline.cards if outline else None
+            self._show_frame()
+            self._place_parts()
+
     @property
     def _has_logs(self) -> bool:
         if self._state is None or self._state.moment.secrecy.viewpoint:
             return True
         if self._state.moment.secrecy.hides_cards:
             return False
-        if self._has_empty_logs:
+        if self._has_empty_logs or (self._slide and self._slide.has_cards):
             return True
         return any(host.server.log.last_index for host in self._state.cluster.hosts.values())
 
@@ -243,9 +255,12 @@ class Stage(QWidget):
 
     def _place_parts(self) -> None:
         size, scale = (self.width(), self.height()), self._text_scale * self._zoom
-        areas = stage_layout(size, scale, logs_share=self.logs_share)
+        slide = self._slide
+        share = slide.logs_share(*size) if slide else self.logs_share
+        areas = stage_layout(size, scale, logs_share=share)
         if not self._has_logs:
-            areas = StageLayout(Box(0, 0, *areas.size), areas.logs._replace(x=self.width()))
+            ring = areas.ring if slide and slide.has_cards else Box(0, 0, *areas.size)
+            areas = StageLayout(ring, areas.logs._replace(x=self.width()))
         # The ring itself leaves room for the bar with which the user plans a partition.
         self.canvas.planner.place_bar()
         logs = areas.logs._replace(h=areas.logs.h - self.canvas.planner.bar_height)

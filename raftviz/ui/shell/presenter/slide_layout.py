@@ -2,6 +2,7 @@
 
 from PySide6.QtCore import QEvent, QObject
 
+from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -77,6 +78,9 @@ class SlideLayout(QObject):
                 text = SlideText()
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
             window.stage.logs.set_what_if(active=show.detours.current is not None)
+            is_known = not (is_aside or show.detours.current)
+            outline = result_of(show.cache.outlining(show.slide)) if is_known else None
+            window.stage.set_slide_outline(outline)
             if stop is not None:  # Only the later entries of a moment are known.
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
@@ -111,6 +115,7 @@ class SlideLayout(QObject):
             return
         self._set_zoom(None)
         self._window.stage.set_empty_logs(shown=True)
+        self._window.stage.set_slide_outline(None)
         self._lessons.audience.show_slide_text(None)
         self._window.below_stage.show()
 

@@ -64,7 +64,7 @@ def columns_for(
         if index > before + 1:
             parts.append((before + 1, index - 1, FOLD * room.size if parts else room.fold, True))
         if index <= last:
-            wide = _wanted(logs, index, room)
+            wide = wanted_width(logs, index, room)
             if index <= compacted:
                 wide = max(wide, room.fold / compacted)
             parts.append((index, index, wide, False))
@@ -96,7 +96,7 @@ def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> fl
     return room.width
 
 
-def _wanted(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
+def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
     """Return the width of a column. Only a long command asks for more than the usual width."""
     entries = [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
     widths = [text_width(tile_text(entry), room.size) + 5 for entry in entries if entry.command]

@@ -48,7 +48,7 @@ def index_pieces(grid: LogGrid, line: Box, used: int, machine_title: str) -> Ite
     """Yield the indexes above the columns. After the index ``used``, the room for buttons has none."""
     shape, size = grid.shape, grid.shape.small
     for first, last, x, wide, is_fold in shape.columns:
-        if first > used and grid.room.has_buttons:
+        if first > used and (grid.room.has_buttons or grid.room.needs):
             break
         text = str(last)
         texts = (

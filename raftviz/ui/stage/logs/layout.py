@@ -18,6 +18,7 @@ from raftviz.ui.stage.logs.columns import (
     ColumnRoom,
     columns_for,
     shown_indexes,
+    wanted_width,
 )
 from raftviz.ui.stage.logs.model import LogRow, LogsTable
 
@@ -62,6 +63,36 @@ MARGIN = 2
 """The room for outlines at the left and at the right edge, in pixels."""
 
 
+_SLIDE_CARDS = (3.2, _ONE_LINE_BELOW + 0.1, _TWO_LINES_BELOW + 0.1)
+"""The heights of cards on a slide, by the number of lines below their tiles."""
+
+_LARGEST_TEXT = 1 / 16
+"""The largest text in the cards of a slide, as a fraction of their room's height."""
+
+_HEADING_LINE, _TERM_BESIDE, _MOST_SPARE = 1.5, 1.7, 1.5
+"""The height of a line above the cards, and what a column can grow by: for a term, and to fill a slide."""
+
+_MOST_SLIDE_COLUMNS = 12
+"""A slide folds longer logs instead of making its text even smaller."""
+
+
+class CardNeeds(NamedTuple):
+    """What the cards of a slide need at any of its stops. The widths are multiples of the text size."""
+
+    head: float
+    width: float
+    lines: int
+    """The number of lines below the tiles."""
+    headings: int
+    """The number of lines above the cards."""
+    has_key: bool
+
+    def size_in(self, height: float, rows: int) -> float:
+        """Return the largest text size with which this number of cards fits into a height."""
+        around = _HEADING_LINE * (self.headings + self.has_key) + 0.4
+        return height * min(1 / (_SLIDE_CARDS[self.lines] * rows + around), _LARGEST_TEXT)
+
+
 class LogsRoom(NamedTuple):
     """The size of the rows' area, the text size that the user wants, and the smallest one, in pixels."""
 
@@ -82,6 +113,8 @@ class LogsRoom(NamedTuple):
     is_lesson: bool = False
     offers_mishaps: bool = False
     is_what_if: bool = False
+    needs: CardNeeds | None = None
+    """What the cards will show, if this is known in advance. They then keep no other room."""
 
     @property
     def prefers_entries(self) -> bool:
@@ -253,17 +286,17 @@ def grid_for(
     ``scroll`` has the numbers of indexes and of rows before the visible ones. If the first is None, the
     grid shows the most important indexes, first the ``asked`` ones of a question.
     """
-    extent, harmed = table.extent, table.harmed_indexes
-    last = max(max(extent.last_index, reach) + room.has_buttons, table.used_index)
+    extent, harmed, needs = table.extent, table.harmed_indexes, room.needs
+    last = max(max(extent.last_index, reach) + (room.has_buttons and not needs), table.used_index)
     least_column = _COMMAND if table.has_commands else _TERM_ONLY
     has_notes = table.has_commands or any(row.note for row in table.rows)
-    lines = has_notes + table.has_facts
+    lines = needs.lines if needs else has_notes + table.has_facts
     small = _text_size(table, room, lines, max(last, 3) * least_column)
     places = _places(room, small, len(table.rows), scroll[1], lines)
     left, tight = _head_width(table, room, small), round(least_column * small)
     inset, has_notes = round(0.4 * small), has_notes and room.has_notes
     end = room.width - MARGIN - inset
-    is_beside = has_notes and not places.lines
+    is_beside = has_notes and lines > 0 and not places.lines
     machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
     free = max(end - left - machine - notes, tight)
     if (room.prefers_entries or last <= _LEAST_COLUMNS) and (
@@ -273,7 +306,10 @@ def grid_for(
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
-    term = 1.7 * small if is_low or "sessions" in table.details else 0
+    term = _TERM_BESIDE * small if is_low or "sessions" in table.details else 0
+    if last and (needs or (room.is_slide and not table.has_commands)):
+        spare = free - _logs_width(table, last) * small
+        term += floor(min(max(0, spare / last), _MOST_SPARE * small))
     across = ColumnRoom(left, free, small, fold, tight, term)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
@@ -301,6 +337,23 @@ def grid_for(
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
     )
+
+
+def content_width(table: LogsTable) -> float:
+    """Return the width of the logs, and of a state machine that is the topic, as a multiple of the text size."""
+    is_topic = table.is_machine_topic or len(table.rows) <= _FEW_SERVERS
+    return _logs_width(table, table.last_index) + _machine_width(table) * is_topic
+
+
+def _logs_width(table: LogsTable, last: int) -> float:
+    if not table.has_commands:
+        return last * _TERM_ONLY
+    extent, size = table.extent, _LARGEST_PX
+    term = _TERM_BESIDE * size * ("sessions" in table.details)
+    room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term)
+    indexes = range(extent.compacted + 1, last + 1)[-_MOST_SLIDE_COLUMNS:]
+    tiles = sum(wanted_width(extent.logs, index, room) for index in indexes) / size
+    return tiles + SNAPSHOT * bool(extent.compacted)
 
 
 def grid_basis(table: LogsTable) -> object:
@@ -336,6 +389,10 @@ def _end_widths(
         machine = min(machine, floor(max(free - needed, _NARROW_MACHINE * size)))
         if prefers_entries and not table.has_sessions:
             needed = max(3, last) * column
+            if room.needs:
+                is_optional = len(table.rows) > _FEW_SERVERS
+                needed = max(needed * is_optional, floor(_logs_width(table, last) * size))
+                machine = min(round(_machine_width(table) * size), max(machine, int(free - needed)))
         elif table.has_sessions or table.has_chosen_machine:
             needed = 3 * column + ceil(FOLD * size)
         if has_note or free - machine < needed:
@@ -351,11 +408,13 @@ def _end_widths(
 def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -> int:
     """Return the size of the smallest texts. Only in still pictures does it depend on the width of the logs."""
     rows = len(table.rows)
+    if needs := room.needs:
+        fitting = min(room.width / needs.width, needs.size_in(room.height, rows))
+        return max(room.least, floor(fitting))
     if room.is_slide:
         machine = _machine_width(table) if table.is_machine_topic or rows <= _FEW_SERVERS else 0
         across = room.width / (_HEAD + log_width + machine)
-        card = _TWO_LINES_BELOW if lines > 1 else _ONE_LINE_BELOW
-        wanted = min(across, room.height / ((card + 0.1) * rows + 7), _LARGEST_SLIDE_PX)
+        wanted = min(across, room.height / (_SLIDE_CARDS[lines] * rows + 7), _LARGEST_SLIDE_PX)
         wanted = max(wanted, min(room.size, across * 1.3))
         if room.has_menus:  # The buttons stand below the name.
             high = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
@@ -375,6 +434,8 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
 
 def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     """Return the width before the tiles. It is the same for all roles and terms, so that no column moves."""
+    if room.needs:
+        return round(room.needs.head * size)
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
     has_buttons = room.has_menus and room.width >= _NARROW_ROOM * size
@@ -385,12 +446,12 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
 @lru_cache(maxsize=16)
 def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> RowPlaces:
     """Divide the height among cards that use this number of ``lines`` below their tiles."""
-    line = round(1.5 * size)
-    above = 3 * line + 4
-    free = room.height - above - line - 3
+    line, needs = round(_HEADING_LINE * size), room.needs
+    above = (needs.headings if needs else 3) * line + 4
+    free = room.height - above - line * (not needs or needs.has_key) - 3
     highest = _HIGHEST if rows >= _FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
-        highest = _TWO_LINES_BELOW if lines else _ONE_LINE_BELOW
+        highest = _TWO_LINES_BELOW if lines or needs else _ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
     with_buttons = _ONE_LINE_BELOW if room.is_slide else _WITH_BUTTONS
     has_room = pitch >= with_buttons * size and room.width >= _NARROW_ROOM * size

@@ -293,6 +293,8 @@ def logs_table(
 def _shows_receipts(state: StageState) -> bool:
     """Return whether receipts stand above the columns. With the clock, only the tickets of a short run do."""
     moment = state.moment
+    if state.outline and state.outline.has_bystanders:
+        return False
     if moment.history.settings.options.machine != "seats":
         return state.is_whiteboard and "commits" in state.details
     is_short = state.is_whiteboard or moment.committed.last_index <= _MOST_TICKETS

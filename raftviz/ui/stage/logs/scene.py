@@ -5,7 +5,7 @@ one need not be arranged again. Nothing moves: a tile is in its row exactly whil
 """
 
 from collections.abc import Iterable, Iterator
-from itertools import product
+from itertools import chain, product
 
 import msgspec
 from msgspec.structs import replace
@@ -51,6 +51,8 @@ _KEY_WORDS_WITH_BRACKET: dict[Look, tuple[str, ...]] = {
 _KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
 """Groups of symbols, each symbol with its wordings."""
 
+_SMALLEST_KEY_PX = 14
+
 _KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
 
 
@@ -88,7 +90,9 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         if row.note or row.pointers or row.facts or row.incoming or deleted:
             side = ScenePart(beside_tiles, (row, deleted, grid, table.details))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
-    key = grid, _key_symbols(table, grid), table.faults
+    room = grid.room
+    symbols = key_symbols(table, has_ring=room.has_ring, is_slide=room.is_slide)
+    key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
 
 
@@ -110,24 +114,32 @@ def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
     return sorted(pieces, key=lambda piece: type(piece.look) in (PointerLook, SkippedLook))
 
 
-def _key_symbols(table: LogsTable, grid: LogGrid) -> _KeyGroups:
+def key_symbols(table: LogsTable, *, is_slide: bool, has_ring: bool = True) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
     groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
     known = [row.body.known for row in table.rows if row.body.log.last_index]
     if known and None not in known:
         groups.append((_KNOWN, _OPEN))
+    elif is_slide and any(known):
+        groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    if grid.room.has_ring and table.has_commands and "roles" in table.details and not table.you:
+    has_heartbeats = has_ring and not is_slide
+    if has_heartbeats and table.has_commands and "roles" in table.details and not table.you:
         groups.append((HeartbeatLook(),))
     words = _KEY_WORDS_WITH_BRACKET if "commits" in table.details else _KEY_WORDS
+    if is_slide and any(known):
+        words = {**words, _HIDDEN: ("not shown",)}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
 
 
 def _key(grid: LogGrid, groups: _KeyGroups, faults: str) -> Iterator[Piece]:
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
+    if grid.room.needs:  # The key of a slide is smaller than its cards, so that it is complete.
+        shortest = sum(text_width(texts[-1], size) / size + 2 for _, texts in chain(*groups))
+        size = max(_SMALLEST_KEY_PX, int(min(0.85 * size, line.w / (shortest + 0.5))))
     left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
     if link := grid.room.mishaps_link:
         left += text_width(link, size, bold=True)

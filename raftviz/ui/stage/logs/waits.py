@@ -85,6 +85,8 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         named = f"{noun}{'s' * (len(count.agreed) > 1)} from {_names(state, count.agreed)}"
         if count.agreed == (host.id,):
             named = f"has its own {noun}"
+    if state.moment.secrecy.is_slide:
+        named = f"has {short}"
     yield _with_need(state, count, _VOTE_RULES, named, short)
 
 
@@ -174,9 +176,10 @@ def _commit_words(state: StageState, host: Host) -> Iterator[str]:
             short = f"needs a t{term} entry" if "terms" in state.details else f"needs {newer}"
             yield NotePart(f"#{log.last_index} waits for {newer}", f"waits for {newer}", short)
         return
-    confirmed = _confirmed(state, count)
-    short = f"{entry}: {counted(len(count.agreed), 'copy')}"
-    yield _with_need(state, count, _COMMIT_RULES, f"{entry} {confirmed}", short, title=entry)
+    copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
+    if moment.secrecy.is_slide:
+        whole = f"{entry.replace('#', 'entry ')} has {copies}"
+    yield _with_need(state, count, _COMMIT_RULES, whole, f"{entry}: {copies}", title=entry)
     if not cluster.configuration_of(server).has_vote(host.id):
         yield f"{moment.naming.name(host.id)} does not count"
     if index > max(first, committed + 1) and is_known:
@@ -222,8 +225,9 @@ def _with_need(
         need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
     else:
         need = short = f"needs {count.missing[0]}{more}"
+    separator = ", " if state.moment.secrecy.is_slide else " · "
     return CountPart(
-        *[f"{text} · {need}" for text in texts], f"{title}: {short}" if title else short
+        *[f"{text}{separator}{need}" for text in texts], f"{title}: {short}" if title else short
     )
 
 

@@ -41,6 +41,7 @@ from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBuilder, logs_tabl
 from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
+from raftviz.ui.stage.logs.outline import CardsOutline
 from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
@@ -67,6 +68,8 @@ class LogsView(PaintedArea):
     def __init__(self) -> None:
         super().__init__()
         self._slide_zoom: float | None = None
+        self.outline: CardsOutline | None = None
+        """The room for all stops of a slide. It applies from the next frame on."""
         self._is_what_if = False
         self.is_in_lesson = False
         self._step_needs_mishaps = False
@@ -123,6 +126,8 @@ class LogsView(PaintedArea):
 
     def _read(self, frame: StageFrame) -> None:
         self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
+        if self.outline and (self.table.you or not self._picked):
+            self.table = self.outline.shown(self.table, frame.state)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
             self.table = with_candidacies(
@@ -290,7 +295,14 @@ class LogsView(PaintedArea):
     def _basis(self, table: LogsTable) -> tuple[object, ...]:
         """Return all that a new frame can change in the picture, except the buttons."""
         committed = table.commit.entries_at(self.grid.indexes)
-        return table, committed, self._room(table), self._follows, self._shown_solution
+        return (
+            table,
+            committed,
+            self._room(table),
+            self.outline,
+            self._follows,
+            self._shown_solution,
+        )
 
     def _room(self, table: LogsTable) -> layout.LogsRoom:
         state = self._frame.state if self._frame and self.offers_moves else None
@@ -317,7 +329,7 @@ class LogsView(PaintedArea):
         if table is None or self._moves_itself:
             return
         room, across, down = self._room(table), self.horizontalScrollBar(), self.verticalScrollBar()
-        grid = layout.grid_for(table, room, self._reach, (None, down.value()), self._asked)
+        grid = self._grid_for(table, room, (None, down.value()))
         # A folded log can be scrolled by one column at least.
         has_fold = any(column.is_fold for column in grid.shape.columns)
         count, rows = grid.column_count, len(grid.places.visible)
@@ -330,13 +342,20 @@ class LogsView(PaintedArea):
             across.setValue(farthest)
         else:
             scroll = skipped + across.value(), down.value()
-            grid = layout.grid_for(table, room, self._reach, scroll)
+            grid = self._grid_for(table, room, scroll)
         self._moves_itself = False
         self._grid = grid
         self._fitted = self._basis(table)
         self._offer_moves(table)
         self._place_button()
         self._repaint()
+
+    def _grid_for(
+        self, table: LogsTable, room: layout.LogsRoom, scroll: tuple[int | None, int]
+    ) -> layout.LogGrid:
+        if self.outline and not room.has_menus:
+            return self.outline.grid(table, room, scroll, self._asked)
+        return layout.grid_for(table, room, self._reach, scroll, self._asked)
 
     def _offer_moves(self, table: LogsTable) -> None:
         grid, self.moves.offers = self.grid, None

@@ -7,6 +7,7 @@ so the result never depends on the way to this moment.
 from collections.abc import Sequence
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.bug_text import badge_words
 from raftviz.core.explain.conflicts import harm_at
@@ -22,6 +23,7 @@ from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.islands import (
@@ -38,6 +40,11 @@ from raftviz.ui.stage.model.servers import (
     seen_state,
     server_state,
 )
+
+_OF_ELECTIONS = "roles", "terms", "votes"
+"""If an author hides all these details, elections are not taught yet, and their messages are hidden, too."""
+
+_VOTE_MESSAGES = RequestVoteRequest, RequestVoteResponse
 
 _LAST_ENTRIES = 16
 """The terms of this number of entries at the end of each log count as terms of the picture."""
@@ -62,6 +69,22 @@ class StageBackdrop:
         return hash((self.groups, self.regrouping, self.network.cuts))
 
 
+@attrs.frozen
+class RingOutline:
+    """All that has a place on the ring at any stop of a slide.
+
+    ``contacts`` pairs each client with the server that it talks to, and ``groups`` are the last islands.
+    If the slide ``has_bystanders``, it is not about its clients, and shows neither them nor their receipts.
+    """
+
+    servers: tuple[int, ...]
+    contacts: tuple[tuple[int, int], ...]
+    harmed: tuple[int, ...]
+    groups: Groups
+    badge: str
+    has_bystanders: bool
+
+
 @attrs.frozen(eq=False)
 class StageState:
     """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment."""
@@ -75,6 +98,7 @@ class StageState:
     stripes: Stripes
     harm: Harm
     violations: Sequence[Violation]
+    outline: RingOutline | None = None
 
     @property
     def details(self) -> Details:
@@ -92,6 +116,26 @@ def without_bug_badge(state: StageState) -> StageState:
     if not state.setting.bug_words:
         return state
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
+
+
+def outlined(state: StageState, ring: RingOutline | None) -> StageState:
+    """Return a state whose servers and clients stand at the places of a slide."""
+    if ring is None:
+        return state
+    if not ring.has_bystanders:
+        return attrs.evolve(state, outline=ring)
+    if has_busy_client(state):
+        return attrs.evolve(state, outline=attrs.evolve(ring, has_bystanders=False))
+    clients = tuple(replace(client, is_idle=True, has_left=True) for client in state.clients)
+    return attrs.evolve(state, clients=clients, outline=ring)
+
+
+def has_busy_client(state: StageState) -> bool:
+    """Return whether a client waits, is harmed, or has a message in flight."""
+    flights = state.cluster.flights.values()
+    return any(client.asked or client.is_broken for client in state.clients) or any(
+        min(flight.source, flight.target) < 0 for flight in flights
+    )
 
 
 def stage_state(
@@ -134,15 +178,20 @@ def stage_state(
 
 def is_shown(flight: Flight, details: Details) -> bool:
     """Return whether a stage with these details shows a message."""
+    if details.isdisjoint(_OF_ELECTIONS) and isinstance(flight.message, _VOTE_MESSAGES):
+        return False
     return "other_servers" in details or max(flight.source, flight.target) == 1
 
 
 def _shown_part(state: State, details: Details) -> State:
-    """Return the state of the cluster without the servers that a lesson hides, and their messages."""
-    if "other_servers" in details:
+    """Return the state of the cluster without the servers and the messages that a lesson hides."""
+    has_others = "other_servers" in details
+    if has_others and not details.isdisjoint(_OF_ELECTIONS):
         return state
     flights = {key: flight for key, flight in state.flights.items() if is_shown(flight, details)}
-    return attrs.evolve(state, hosts={1: state.hosts[1]}, flights=flights)
+    return attrs.evolve(
+        state, hosts=state.hosts if has_others else {1: state.hosts[1]}, flights=flights
+    )
 
 
 def _setting(

@@ -3,6 +3,7 @@
 The servers are on a ring that is as large as possible, because the messages need the room between them.
 During a partition, each island has a ring of its own. The clients stand in a row above the ring,
 which has its room from the start. They keep their places during a partition, away from all islands.
+Only a slide knows its partition in advance, so there each client stands above the island that it talks to.
 """
 
 from collections.abc import Iterator, Sequence
@@ -15,6 +16,7 @@ import attrs
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.model.islands import Groups
+from raftviz.ui.stage.model.state import RingOutline
 from raftviz.ui.stage.ring.layout_types import (
     BADGE_LINE,
     SMALLEST_FONT,
@@ -30,8 +32,10 @@ from raftviz.ui.stage.ring.layout_types import (
 _MARGIN = 5.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
-_TALLEST, _TALLEST_ISLAND, _WIDEST = 0.65, 0.4, 1.55
+_Ratios = tuple[float, float]
 """The limits for the ratio of a ring's width to its height."""
+
+_RING, _ISLAND, _SLIDE_RING = (0.65, 1.55), (0.4, 1.55), (0.5, 2.4)
 
 _MOST_WITH_LABELS = 12
 """The maximum number of servers in a diagram with labels."""
@@ -50,6 +54,9 @@ _CAPTION = 8.6
 
 _PILL, _NARROWEST_PILL = 9.0, 3.0
 """The usual width of a client, and the width below which clients form two rows, in text sizes."""
+
+_SLIDE_SIDE = 20
+"""The text of a slide grows until the shorter side of the diagram has this length, in text sizes."""
 
 ISLAND_GAP = 1.1
 """The distance between two islands, in text sizes."""
@@ -72,10 +79,65 @@ def layout(
     A ``harmed`` client is wider than the others. A long ``badge`` gets several lines.
     The ``departed`` clients take no room.
     """
-    width, height = max(120.0, size[0]), max(100.0, size[1])
-    side = min(width / 1.15, height)
+    side = min(size[0] / 1.15, size[1])
     least = _FONT * text_scale if text_scale > 1 else max(SMALLEST_FONT, min(_FONT, side / 29))
     font = round(max(least, (0.6 + 0.4 * text_scale) * side / 36))
+    plan, row, room = _empty_layout(size, font, text_scale, badge)
+    plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
+    present = [client for client in clients if client not in departed]
+    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
+    plan = attrs.evolve(plan, clients=pills)
+    return _with_islands(plan, [*_cells(groups, room, font)], 0.25) if groups else plan
+
+
+@lru_cache(maxsize=16)
+def slide_layout(
+    size: tuple[float, float],
+    servers: tuple[int, ...],
+    clients: tuple[Address, ...],
+    text_scale: float,
+    groups: Groups,
+    outline: RingOutline,
+) -> RingLayout:
+    """Return the positions of these servers and clients among all that have a place on a slide."""
+    across = max(_SLIDE_SIDE, (_CAPTION + ISLAND_GAP) * len(outline.groups))
+    font = round(max(_FONT * text_scale, min(size[0] / across, size[1] / _SLIDE_SIDE)))
+    plan, row, room = _empty_layout(size, font, text_scale, outline.badge)
+    top = row.y + row.h + 2 * font if outline.contacts else font
+    room = room._replace(y=top, h=room.y + room.h - top)
+    plan = _with_ring(plan, outline.servers, room, 0.25, _SLIDE_RING)
+    pills = _pills_by_island(
+        row, outline, dict(_cells(outline.groups or (servers,), room, font)), font
+    )
+    plan = attrs.evolve(
+        plan,
+        servers={server: plan.servers[server] for server in servers},
+        clients={client: pills.get(client, row._replace(w=0)) for client in clients},
+    )
+    return _with_islands(plan, [*_cells(groups, room, font)], 0.32) if groups else plan
+
+
+def _pills_by_island(
+    row: Box, outline: RingOutline, cells: dict[tuple[int, ...], Box], font: float
+) -> dict[Address, Box]:
+    """Return the places of clients above their islands. If these are too narrow, only the order follows them."""
+    spans: dict[Box, list[Address]] = {}
+    for client, server in outline.contacts:
+        cell = cells[max(cells, key=lambda group: server in group)]
+        spans.setdefault(row._replace(x=cell.x, w=cell.w), []).append(client)
+    if any(span.w < _NARROWEST_PILL * font * len(own) for span, own in spans.items()):
+        spans = {row: [client for span in sorted(spans) for client in spans[span]]}
+    pills: dict[Address, Box] = {}
+    for span, own in spans.items():
+        pills |= _pills(span, own, outline.harmed, font)
+    return pills
+
+
+def _empty_layout(
+    size: tuple[float, float], font: float, text_scale: float, badge: str
+) -> tuple[RingLayout, Box, Box]:
+    """Return a layout without servers and clients, the row for the clients, and the room for the servers."""
+    width, height = max(120.0, size[0]), max(100.0, size[1])
     lines = _badge_lines(badge, width - 2 * _MARGIN - 2.9 * font, font) if height > 30 * font else 1
     low = (0.6 + BADGE_LINE * lines) * font * bool(badge)
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
@@ -83,27 +145,20 @@ def layout(
     # The messages of clients need a lane to the uppermost server.
     top = row.y + row.h + max(_MARGIN, min(4 * font, 0.25 * (height - 22 * font)))
     room = Box(_MARGIN, top, footer.w, footer.y - _MARGIN - top)
-    share = 0.19 + 0.004 * len(servers)
-    radius = _largest_radius([(servers, room)], _RADIUS * font, share, _TALLEST)
-    ring, spots = _on_ring(len(servers), room, radius, _TALLEST)
-    present = [client for client in clients if client not in departed]
-    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
+    ring = Ring(0, 0, 0, 0)
     plan = RingLayout(
-        width,
-        height,
-        ring,
-        0,
-        0,
-        font,
-        {},
-        pills,
-        (),
-        footer,
-        has_labels=True,
-        text_scale=text_scale,
+        width, height, ring, 0, 0, font, {}, {}, (), footer, has_labels=True, text_scale=text_scale
     )
-    plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
-    return _with_islands(plan, [*_cells(groups, room, font)]) if groups else plan
+    return plan, row, room
+
+
+def _with_ring(
+    plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios
+) -> RingLayout:
+    radius = _largest_radius([(servers, room)], _RADIUS * plan.font, share, ratios)
+    ring, spots = _on_ring(len(servers), room, radius, ratios)
+    places = dict(zip(servers, spots, strict=True))
+    return _with_servers(attrs.evolve(plan, ring=ring), places, radius)
 
 
 def _badge_lines(text: str, width: float, font: float) -> int:
@@ -143,7 +198,7 @@ def _with_servers(plan: RingLayout, servers: dict[int, Position], radius: float)
 
 
 def _largest_radius(
-    rings: Sequence[tuple[Sequence[int], Box]], radius: float, share: float, tallest: float
+    rings: Sequence[tuple[Sequence[int], Box]], radius: float, share: float, ratios: _Ratios
 ) -> float:
     """Return the largest radius up to ``radius`` with which the servers of each ring fit in its box.
 
@@ -151,7 +206,7 @@ def _largest_radius(
     """
 
     def fits(count: int, box: Box) -> bool:
-        spots = _on_ring(count, box, radius, tallest)[1]
+        spots = _on_ring(count, box, radius, ratios)[1]
         nearest = min((hypot(p.x - q.x, p.y - q.y) for p, q in pairwise(spots)), default=1e9)
         has_room = 2 * (radius + rim_room(radius)) <= min(box.w, box.h) + 6
         return has_room and radius <= min(share, 0.32) * nearest
@@ -161,12 +216,12 @@ def _largest_radius(
     return round(radius, 1)
 
 
-def _on_ring(count: int, box: Box, radius: float, tallest: float) -> tuple[Ring, list[Position]]:
+def _on_ring(count: int, box: Box, radius: float, ratios: _Ratios) -> tuple[Ring, list[Position]]:
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
     filling = wide / high * (sin(pi / 3) if count == 3 else 1)  # A triangle is wider than high.
-    ratio = round(min(_WIDEST, max(tallest, filling)), 2)
+    ratio = round(min(ratios[1], max(ratios[0], filling)), 2)
     shape = _ring_shape(count, ratio)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
@@ -200,7 +255,9 @@ def _ring_shape(count: int, wide: float) -> tuple[Position, ...]:
     return tuple(spots)
 
 
-def _with_islands(plan: RingLayout, cells: Sequence[tuple[tuple[int, ...], Box]]) -> RingLayout:
+def _with_islands(
+    plan: RingLayout, cells: Sequence[tuple[tuple[int, ...], Box]], share: float
+) -> RingLayout:
     """Return the layout in which each group has an island in its cell."""
     font, areas, rings = plan.font, [], []
     for group, box in cells:
@@ -212,13 +269,11 @@ def _with_islands(plan: RingLayout, cells: Sequence[tuple[tuple[int, ...], Box]]
         inner = box._replace(h=box.h - high)
         rings.append((group, inner.grown(-min(0.02 * inner.w, 1.6 * font), -0.03 * inner.h)))
     radius, spots = (
-        _largest_radius(rings, plan.radius, 0.25, _TALLEST_ISLAND),
+        _largest_radius(rings, plan.radius, share, _ISLAND),
         dict[int, Position](),
     )
     for group, inner in rings:
-        spots.update(
-            zip(group, _on_ring(len(group), inner, radius, _TALLEST_ISLAND)[1], strict=True)
-        )
+        spots.update(zip(group, _on_ring(len(group), inner, radius, _ISLAND)[1], strict=True))
     ordered = {server: spots[server] for server in plan.servers}
     return attrs.evolve(_with_servers(plan, ordered, radius), islands=tuple(areas))
 

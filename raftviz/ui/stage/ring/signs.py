@@ -11,9 +11,9 @@ from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Stripes, first_with_color
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.servers import ServerState
-from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.state import RingOutline, StageState
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
-from raftviz.ui.stage.ring.layout import layout
+from raftviz.ui.stage.ring.layout import layout, slide_layout
 from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
@@ -42,6 +42,9 @@ def layout_of(
     groups = setting.ring_groups if groups is None else groups
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
     harmed = tuple([client.id for client in state.clients if client.is_broken])
+    outline = state.outline
+    if outline and _has_places(outline, state):
+        return slide_layout(size, *addresses, text_scale, groups, outline)
     return layout(
         size,
         *addresses,
@@ -50,6 +53,16 @@ def layout_of(
         harmed,
         badge="".join(setting.bug_words[:1]),
         departed=frozenset(client.id for client in state.clients if client.has_left),
+    )
+
+
+def _has_places(outline: RingOutline, state: StageState) -> bool:
+    """Return whether a slide has a place for all that a state shows."""
+    shown = {client.id for client in state.clients if not client.is_idle}
+    return (
+        len(state.servers) <= len(outline.servers)
+        and shown <= dict(outline.contacts).keys()
+        and bool(outline.badge or not state.setting.bug_words)
     )
 
 

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.message_words import message_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.ui.stage.model.state import StageState, stage_state
+from raftviz.ui.stage.model.state import StageState, outlined, stage_state
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Way
 from raftviz.ui.stage.ring.message_layout import has_tag, queued, shown_term, shown_ways, way_of
@@ -63,7 +63,7 @@ def trajectories(plan: RingLayout, state: StageState, before: Trajectories | Non
     if moment.network.is_whiteboard or moment.secrecy.viewpoint:
         return Trajectories(_without_clock(plan, state), of)
     old = before.known if before and before.of == of else {}
-    view = _run_of(moment), plan.width, plan.height, plan.text_scale
+    view = _run_of(moment), plan.width, plan.height, plan.text_scale, state.outline
     known, bursts = {}, dict[tuple[object, ...], _Burst]()
     for number, flight in flights.items():
         kept = old.get(number)
@@ -173,7 +173,8 @@ class _Burst:
         if record is None or record.part <= 0 or record.creates_server:
             # Clients, the network and new servers change the layout.
             moment = attrs.evolve(self._state.moment, count=count, time_us=time_us)
-            self._state, size = stage_state(moment), (self._plan.width, self._plan.height)
+            outline, size = self._state.outline, (self._plan.width, self._plan.height)
+            self._state = outlined(stage_state(moment), outline)
             self._plan = layout_of(self._state, size, self._plan.text_scale)
             changed = [*self._flights.values()]
         else:

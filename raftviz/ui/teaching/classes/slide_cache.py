@@ -20,7 +20,9 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.stage.slide_outline import SlideOutline
 from raftviz.ui.teaching.classes.picture_view import picture_pixmap
+from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
 from raftviz.ui.teaching.share.stop_painter import page_picture
@@ -49,6 +51,7 @@ class SlideCache(QObject):
         self.faults: dict[Content, str] = {}
         """For each slide that cannot be shown, a sentence that says why."""
         self._prepared: dict[Content, PreparedSlide | None] = {}
+        self._outlines: dict[Content, SlideOutlines] = {}
         self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
         self._background = BackgroundSteps(self, context.session.clock)
 
@@ -56,6 +59,7 @@ class SlideCache(QObject):
         """Prepare these slides in this order, and forget all others."""
         self._slides, contents = slides, {slide.content for slide in slides}
         self._prepared = {key: slide for key, slide in self._prepared.items() if key in contents}
+        self._outlines = {key: found for key, found in self._outlines.items() if key in contents}
         self._background.begin(self._preparing_all())
 
     def get(self, content: Content) -> PreparedSlide | None:
@@ -108,6 +112,18 @@ class SlideCache(QObject):
         if prepared is not None and prepared.run is not None:
             prepared.run.progress.polls = self._polls.setdefault(key, {})
 
+    def outlining(self, slide: Slide) -> Generator[None, None, SlideOutline | None]:
+        """Return the layout that the stage keeps through a prepared slide, or None if it shows no stage."""
+        prepared, known = self.get(slide.content), self._outlines.get(slide.content)
+        if prepared is None or not prepared.has_cluster or prepared.picture == "figure":
+            return None
+        if prepared.run and prepared.run.current.story:
+            return None
+        if known is None or known.slide is not prepared:
+            known = SlideOutlines(prepared, lambda: self.fresh(slide))
+            self._outlines[slide.content] = known
+        return (yield from known.finding())
+
     def _prepare_picture(self, slide: Slide) -> None:
         """Find the file of a slide's picture. If the file has changed, draw the preview again."""
         key = slide.content
@@ -134,6 +150,8 @@ class SlideCache(QObject):
                 if prepared.session.compared is not None:
                     self._context.get(CompareController).prepared_view()
             self.progressed.emit()
+        for slide in self._slides:
+            yield from self.outlining(slide)
 
 
 def _preview(title: str, prepared: PreparedSlide) -> QPixmap:

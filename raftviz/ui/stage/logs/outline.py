@@ -1,0 +1,146 @@
+"""The room that the cards need at any stop of a slide, so that all its stops share one grid."""
+
+from collections.abc import Sequence
+from itertools import chain
+
+import attrs
+from msgspec.structs import replace
+
+from raftviz.raft.log import Log
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.stage.logs.heads import RowHead
+from raftviz.ui.stage.logs.layout import CardNeeds, LogGrid, LogsRoom, content_width, grid_for
+from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBody, extent_of
+from raftviz.ui.stage.logs.scene import key_symbols
+from raftviz.ui.stage.model.state import StageState
+
+_MEASURED_PX = 20
+"""The size in which texts are measured."""
+
+_LONGEST_LINE, _WIDEST_HEAD = 22, 16
+"""The most room that a line below a log and a head can ask for, as multiples of the text size."""
+
+
+@attrs.frozen(eq=False)
+class CardsOutline:
+    """What the cards of all stops have in common. ``whole`` has each row and column that any stop has."""
+
+    whole: LogsTable
+    needs: CardNeeds
+    steady: frozenset[int] = frozenset()
+    """The followers whose nextIndex and matchIndex are left out, because only those of others change."""
+
+    def shown(self, table: LogsTable, state: StageState) -> LogsTable:
+        """Return a table as the slide shows it. In a decision, each server keeps its row."""
+        if not table.you:
+            rows = (
+                replace(row, pointers=()) if row.server in self.steady else row
+                for row in table.rows
+            )
+            return attrs.evolve(table, rows=tuple(rows))
+        known, name = {row.server: row for row in table.rows}, state.moment.naming.name
+        body = RowBody(Log(), unknown=frozenset({"log"} if table.last_index else ()))
+        rows = (
+            known.get(server) or LogRow(server, RowHead(name(server)), body)
+            for server in state.cluster.hosts
+        )
+        return attrs.evolve(table, rows=tuple(rows))
+
+    def covers(self, table: LogsTable) -> bool:
+        """Return whether a table has room. A run that goes beyond the stops can need more."""
+        return (
+            len(table.rows) <= len(self.whole.rows)
+            and table.used_index <= self.whole.last_index
+            and _heading_lines(table) <= self.needs.headings
+        )
+
+    def grid(
+        self,
+        table: LogsTable,
+        room: LogsRoom,
+        scroll: tuple[int | None, int] = (None, 0),
+        asked: tuple[int, ...] = (),
+    ) -> LogGrid:
+        """Return the grid of the slide for one of its tables."""
+        if not self.covers(table):
+            return cards_outline((self.whole, table), self.needs).grid(table, room, scroll, asked)
+        whole, room = self.whole, room._replace(needs=self.needs)
+        grid = grid_for(whole, room, 0, scroll)
+        folds = [column for column in grid.shape.columns if column.is_fold]
+        if folds and folds[-1].last > whole.extent.compacted:
+            # Not all entries fit, so each stop unfolds those that it is about.
+            own = attrs.evolve(
+                whole, extent=table.extent, commit=table.commit, focus=table.focus, harm=table.harm
+            )
+            grid = grid_for(own, room, 0, scroll, asked)
+        visible = grid.places.visible
+        visible = range(visible.start, min(visible.stop, len(table.rows)))
+        return replace(grid, places=replace(grid.places, visible=visible))
+
+
+def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -> CardsOutline:
+    """Return the outline of the tables of all stops. It has at least the room of ``least``."""
+    whole, rows = _whole(tables), [row for table in tables for row in table.rows]
+    head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
+    lines = chain((row.note.lines for row in rows if row.note), (row.facts for row in rows))
+    line = min(max(_width(" · ".join(parts)) for parts in lines), _LONGEST_LINE)
+    needs = CardNeeds(
+        head,
+        max(head + content_width(whole), line) + 1,
+        2 if whole.has_sessions else max(map(_lines_below, rows)),
+        max(map(_heading_lines, tables)),
+        has_key=any(any(key_symbols(table, is_slide=True)) for table in tables),
+    )
+    if least:
+        needs = CardNeeds._make(map(max, needs, least))
+    return CardsOutline(whole, needs, _steady_followers(rows))
+
+
+def _whole(tables: Sequence[LogsTable]) -> LogsTable:
+    logs = [row.body.log for table in tables for row in table.rows]
+    logs += [log for table in tables for log in table.extent.logs]
+    last = max(table.used_index for table in tables)
+    rows = {row.server: row for table in tables for row in table.rows}
+    title = max(table.machine_title for table in tables)
+    return LogsTable(
+        tuple(rows.get(at) or tables[0].rows[0] for at in range(1, max(rows) + 1)),
+        replace(extent_of(logs), logs=tuple(logs), last_index=last),
+        details=frozenset(detail for table in tables for detail in table.details),
+        machine_title=title,
+        is_machine_topic=any(table.is_machine_topic or table.has_sessions for table in tables),
+        has_sessions=any(table.has_sessions for table in tables),
+        has_facts=any(table.has_facts for table in tables),
+    )
+
+
+def _width(text: str) -> float:
+    return text_width(text, _MEASURED_PX) / _MEASURED_PX
+
+
+def _head_width(head: RowHead) -> float:
+    # Between two stops, a server can be a candidate.
+    role = max(_width(head.role), _width("candidate")) if head.role else 0
+    first = 1.4 * _width(head.name) + _width(f" {head.label} ") + role
+    return max(first, _width(head.stored), _width("tickets")) + 0.8
+
+
+def _lines_below(row: LogRow) -> int:
+    """Return the lines that a row needs. Indexes also have signs, so a note can replace their line."""
+    return max(bool(row.note) + bool(row.facts or row.incoming), int(bool(row.pointers)))
+
+
+def _heading_lines(table: LogsTable) -> int:
+    """Return how many of the lines for indexes, commits and receipts are in use, from the lowest one."""
+    if table.receipts or table.harm.receipts:
+        return 3
+    return 2 if table.commit.index else 1
+
+
+def _steady_followers(rows: Sequence[LogRow]) -> frozenset[int]:
+    values: dict[int, set[object]] = {}
+    for row in rows:
+        if row.pointers:
+            values.setdefault(row.server, set()).add(row.pointers)
+    steady = {server for server, found in values.items() if len(found) == 1}
+    reading = {row.server for row in rows if "read_index" in dict(row.pointers)}
+    return frozenset(steady - reading if len(steady) < len(values) else ())

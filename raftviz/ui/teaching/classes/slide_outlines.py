@@ -1,0 +1,66 @@
+"""Looks at all stops of a slide in advance, to find one layout of the stage for them."""
+
+from collections.abc import Callable, Generator, Iterator
+from contextlib import suppress
+
+from raftviz.core.explain.point import shown_point
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.sim.details import Details
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.slide_outline import SlideOutline, slide_outline
+
+_MOST_STOPS = 40
+"""Of a slide with more stops, about this number are looked at."""
+
+
+class SlideOutlines:
+    """The outline of a slide. Each step of a lesson has its own, because it can show another cluster."""
+
+    def __init__(
+        self,
+        slide: PreparedSlide,
+        copying: Callable[[], Generator[None, None, PreparedSlide | None]],
+    ) -> None:
+        """Create the object. ``copying`` prepares the slide again, because looking ahead answers its questions."""
+        self.slide, self._copying = slide, copying
+        self._copy: PreparedSlide | None = None
+        self._found: dict[tuple[int, Details], SlideOutline | None] = {}
+
+    def finding(self) -> Generator[None, None, SlideOutline | None]:
+        """Return the outline of the current step. If a changed file prevents this, return None."""
+        slide = self.slide
+        key = slide.run.number if slide.run else 0, slide.session.spoilers.level
+        if key not in self._found:
+            frames, sentences = [], []
+            with suppress(SlideError):
+                if slide.run and self._copy is None:
+                    self._copy = yield from self._copying()
+                for stop, frame in self._frames(*key):
+                    frames.append(frame)
+                    sentences.append(stop.sentence)
+                    yield
+            self._found.setdefault(key, slide_outline(frames, sentences) if frames else None)
+        return self._found[key]
+
+    def _frames(self, step: int, level: Details) -> Iterator[tuple[Stop, StageFrame]]:
+        slide = self._copy or self.slide
+        while _step_of(slide.stops[-1]) <= step and slide.has_stop(len(slide.stops)):
+            pass
+        stops = [stop for stop in slide.stops if _step_of(stop) == step]
+        for stop in (*stops[: -1 : 1 + len(stops) // _MOST_STOPS], *stops[-1:]):
+            slide.session.spoilers.is_slide = True
+            cursor: HistoryCursor = slide.session
+            if slide is self._copy:
+                slide.session.spoilers.level = level
+                slide.restore(stop)
+            else:
+                cursor = slide.session.second_cursor()
+                cursor.restore_cursor(stop.cursor)
+                cursor.come_to_rest()
+            subject = shown_point(cursor, cursor.told_moment).subject
+            yield stop, still_frame(cursor.moment, cursor.violations, subject)
+
+
+def _step_of(stop: Stop) -> int:
+    return stop.state.number if stop.state else 0
