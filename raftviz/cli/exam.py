@@ -45,7 +45,8 @@ from raftviz.teaching.exams.question import MOST_GROUPS
 @click.option(
     "--seed",
     type=IntRange(0, exams.MOST_SEED),
-    help="Repeat an exam of an earlier release, with the options that its key shows.",
+    help="Repeat an exam of an earlier release, with the options that its key shows. "
+    "Its groups can have different cases in their puzzles.",
 )
 @click.option("--edition", type=IntRange(1, LAST_EDITION), hidden=True)
 @click.option(

@@ -143,8 +143,10 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
 
 def _further_state(decision: OpenDecision) -> dict[str, str]:
     if due := decision.execution:
-        sessions = sorted(f"{name(client)} = {last}" for client, last in due.sessions.items())
-        state = {"last serial number in each session": ",  ".join(sessions) or "none"}
+        # A client without a session would look as if its session had expired.
+        serials = {due.command.session_key: 0, **due.sessions}
+        sessions = sorted(f"{name(client)} = {last}" for client, last in serials.items())
+        state = {"last serial number in each session": ",  ".join(sessions)}
         for entry in decision.server.log.slice(due.index - 1, due.index - 1):
             if entry.command:
                 state["previous entry"] = f"{entry.text} from {name(entry.command.client)}"

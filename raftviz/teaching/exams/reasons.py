@@ -233,9 +233,8 @@ def _why_unchanged(me: Server, request: messages.Message) -> str:
 
 def _serial_numbers(due: d.DueCommand) -> str:
     client, serial = name(due.command.client), due.command.serial
-    if last := due.sessions.get(due.command.session_key):
-        return f"Serial number {serial} {_sign(serial, last)} {last}, the last one of {client}."
-    return f"{client} has no session yet, so its serial number {serial} is new."
+    last = due.sessions.get(due.command.session_key, 0)
+    return f"Serial number {serial} {_sign(serial, last)} {last}, the last one of {client}."
 
 
 def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
@@ -267,7 +266,9 @@ def _joint_consensus(decision: OpenDecision, after: Server) -> str:
         assert isinstance(me.role, Candidate)
         votes = {*me.role.granted, *[decision.flight.source] * response.vote_granted}
         return f"The votes are from {_old_and_new(votes, members)}."
-    matches = {**after.as_leader.match_index, me.id: me.log.last_index}
+    assert isinstance(response, messages.AppendEntriesResponse)
+    # After the commit, the leader may have forgotten the copies on the old members.
+    matches = {**me.as_leader.match_index, decision.flight.source: response.match_index}
 
     def holders(index: int) -> str:
         return _old_and_new({server for server in matches if matches[server] >= index}, members)

@@ -16,7 +16,7 @@ from raftviz.teaching.exams.question import (
     _draw_part,
     _orders,
 )
-from raftviz.teaching.exams.question_part import Given
+from raftviz.teaching.exams.question_part import ExamPart, Given
 from raftviz.teaching.exams.reasons import RULES
 from raftviz.teaching.puzzles.kinds import OCCUR
 from raftviz.teaching.rounds.recipes import RECIPES
@@ -31,7 +31,7 @@ def solve(given: Given) -> object:
     shown = dict((*given.state, *given.fields, *given.further))
     if given.decision == "execute":
         sessions = dict(re.findall(r"(C\d) = (\d+)", shown["last serial number in each session"]))
-        return int(shown["serial number"]) > int(sessions.get(given.sender, 0))
+        return int(shown["serial number"]) > int(sessions[given.sender])
     if given.decision == "read":
         index, applied, responses = (text for _, text in given.further)
         counted = {given.server, *re.findall(r"S\d", responses)}
@@ -126,16 +126,28 @@ def test_the_parts_of_a_question_are_different_cases(topic: str) -> None:
     assert len(cases) == 3
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
-def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str) -> None:
+def part_of_each_recipe(topic: str) -> list[ExamPart]:
     def draw(recipe, chance):
         situation = RoundSituation(recipe, chance, past_leaders=5)
         return situation.decision, situation.world
 
-    for recipe in RECIPES[topic]:
-        part = _draw_part(partial(draw, recipe, Random(1)), TOPICS[topic].form, set())
-        assert part.answer == solve(part.given), recipe
+    draws = (partial(draw, recipe, Random(1)) for recipe in RECIPES[topic])
+    return [_draw_part(drawing, TOPICS[topic].form, set()) for drawing in draws]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
+def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str) -> None:
+    for part in part_of_each_recipe(topic):
+        assert part.answer == solve(part.given), part
+
+
+@pytest.mark.slow
+def test_the_key_counts_both_majorities_exactly_if_they_were_reached() -> None:
+    for part in part_of_each_recipe("members"):
+        counts = re.findall(r"(\d) of (\d)", part.reason)[:2]
+        has_acted = part.answer > int(dict(part.given.state).get("commitIndex", 0))
+        assert all(2 * int(count) > int(size) for count, size in counts) == has_acted, part
 
 
 @pytest.mark.slow
