@@ -35,6 +35,7 @@ from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.raft.addresses import Naming
 from raftviz.raft.sentences import Text
 from raftviz.ui.base.session.explained_event import ExplainedEventFollower
+from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.session.second_branch import SecondBranch, Undoable
 from raftviz.ui.base.session.selector import SessionSelector
 
@@ -213,6 +214,12 @@ class SessionController(SessionSelector):
     def own_session(self) -> Session:
         """The open session, even while the window shows another one with ``show_aside``."""
         return self.session if self._covered is None else self._covered[0]
+
+    @property
+    def stage_question(self) -> PictureQuestion | None:
+        """The question that the stage shows. While a slide shows another run, its question waits."""
+        waits = self._covered is not None and self.own_session.spoilers.is_slide
+        return None if waits else self.picture_question
 
     def show_aside(self, session: Session) -> None:
         """Show another session for a while. The open session keeps its file, its lesson and its undo stack."""

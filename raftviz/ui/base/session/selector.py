@@ -4,7 +4,6 @@ from collections.abc import Callable
 
 from PySide6.QtCore import Signal
 
-from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -37,11 +36,6 @@ class SessionSelector(SessionPlayer):
         self.selected: Picked | None = None
         self.picture_question: PictureQuestion | None = None
         self._selected_on = session.branch
-
-    @property
-    def stage_question(self) -> PictureQuestion | None:
-        """The question that the stage shows. During a detour, it waits."""
-        return None if isinstance(self.session, Detour) else self.picture_question
 
     def ask_on_picture(self, question: PictureQuestion | None) -> None:
         """Let clicks on the stage answer a question. After None, they select objects again."""

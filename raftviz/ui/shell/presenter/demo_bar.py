@@ -9,6 +9,9 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
 
+_SCALE = 1.5
+"""The buttons are as large as the sentence above them."""
+
 _TEXTS = {
     "play": "Pause",
     "request": "Write",
@@ -42,6 +45,7 @@ class DemoBar(FlowRow):
             self._lessons.changed,
             context.session.playback_changed,
             context.session.session_changed,
+            actions["whiteboard"].changed,
         ):
             signal.connect(self._follow)
         window.places.add_footer(self)
@@ -53,7 +57,7 @@ class DemoBar(FlowRow):
         self.setVisible(plans.is_presenting and plans.show is None and self._lessons.run is None)
         if self.isHidden():
             return
-        sheet = f"QPushButton {{ font-size: {self._window.headline.font().pointSizeF()}pt; }}"
+        sheet = f"QPushButton {{ font-size: {_SCALE * self._window.font().pointSizeF()}pt; }}"
         if sheet != self.styleSheet():
             self.setStyleSheet(sheet)
         unwanted = "partition" if actions["heal"].isEnabled() else "heal"
@@ -61,4 +65,5 @@ class DemoBar(FlowRow):
             button.setEnabled(actions[command].isEnabled())
             button.setHidden(command == unwanted)
         play = self.buttons["play"]
+        play.setHidden(session.is_on_whiteboard)
         play.setText(_TEXTS["play"] if session.playback.playing else "Play")

@@ -5,6 +5,7 @@ from collections.abc import Callable
 import attrs
 
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.action import ActionContext
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import reachable
 from raftviz.core.sim.actions.targets import leader_of
@@ -13,6 +14,7 @@ from raftviz.core.sim.server_settings import settings_of, with_timers
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.quorum import majority
+from raftviz.raft.server import Leader
 
 _MOST_EVENTS = 1_500
 """How many events a what-if simulates while it waits for something, such as a leader."""
@@ -38,19 +40,42 @@ def copy_to_all(world: World, leader: int) -> None:
         play_move(world, acts.Copy(leader, followers))
 
 
+def best_election(scene: ActionContext) -> acts.Elect | acts.Timeout | None:
+    """Return the election of the server that reaches most others, and among these has the best log."""
+    running = [host.id for host in scene.hosts.values() if host.is_up]
+
+    def voters(server: int) -> tuple[int, ...]:
+        others = (other for other in running if other != server)
+        return tuple(other for other in others if not scene.network.is_cut(server, other))
+
+    def prospects(server: int) -> tuple[int, int, int]:
+        log = scene.hosts[server].server.log
+        return len(voters(server)), log.last_term, log.last_index
+
+    able = [server for server in running if not isinstance(scene.hosts[server].server.role, Leader)]
+    if not able:
+        return None
+    best = max(able, key=prospects)
+    return (
+        acts.Elect(best, voters(best) or None)
+        if scene.network.is_whiteboard
+        else acts.Timeout(best)
+    )
+
+
 def elect_leader(world: World) -> None:
-    """Let the running server with the most up-to-date log start an election. It can fail."""
-    logs = {host.id: host.server.log for host in world.hosts.values() if host.is_up}
-    if not logs:
+    """Play the ``best_election`` to its end. It can fail."""
+    if (election := best_election(world)) is None:
         return
-    best = max(logs, key=lambda server: (logs[server].last_term, logs[server].last_index))
+    candidate = play_move(world, election).part
     if world.network.is_whiteboard:
-        voters = tuple(voter for voter in logs if not acts.Elect(best, (voter,)).why_not(world))
-        play_move(world, acts.Elect(best, voters or None))
-        copy_to_all(world, best)
+        copy_to_all(world, candidate)
     else:
-        play_move(world, acts.Timeout(best))
-        run_to(world, lambda _: leader_of(world.hosts) and not world.flights)
+        run_to(world, lambda _: leader_of(world.hosts) and _is_quiet(world))
+
+
+def _is_quiet(world: World) -> bool:
+    return not (world.flights or any(host.disk.writes for host in world.hosts.values()))
 
 
 def current_settings(moment: Moment) -> Settings:

@@ -10,6 +10,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft.server import Candidate, Leader
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import best_election
 from raftviz.ui.stage.logs.moves.menu import move_words
 from raftviz.ui.stage.ring.touch.island_moves import isolate, move_to, other_islands
 
@@ -39,6 +40,10 @@ def cluster_what_ifs(moment: Moment) -> list[WhatIf]:
         command = next_command(state, moment.history.settings.options.machine)
         found.append(WhatIf("Crash leader", acts.Crash(leader.id)))
         found.append(WhatIf("Write", acts.Request(command, leader.id)))
+        if followers := reachable(state, acts.Copy, leader.id):
+            found.append(WhatIf("Copy to all", acts.Copy(leader.id, followers)))
+    if election := best_election(state):
+        found.append(WhatIf("Election", election))
     servers = sorted(state.hosts, key=lambda server: state.hosts[server] is not leader)
     if state.network.cuts or state.network.groups:
         found.append(WhatIf("Heal network", acts.Heal()))

@@ -12,7 +12,6 @@ QUESTIONS: tuple[Callable[[AppContext, SlideShow], WhatIfOffer | None], ...] = (
     lost_message,
     another_rule,
     other_size,
-    #
     lambda _, show: show.other_answer.offer(show.visible_slide),
 )
 """Each function returns None if its question does not apply. Such questions come last, so the others keep their digits."""

@@ -1,0 +1,100 @@
+"""A teacher answers a lost message and another number of servers with digits, and returns with one key."""
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import size_sentence
+from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME
+from raftviz.ui.shell.presenter.demo_bar import DemoBar
+from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from tests.ui.teaching.classes.class_window import one_screen, person, press, type_at
+from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person"]
+
+FOUR = "Number of servers…", "Four"
+
+
+def ask(person: Person, *titles: str) -> None:
+    click(person, "what-if")
+    choose(person.window, *titles)
+
+
+class TestAtAnOpenQuestion:
+    @pytest.fixture
+    def show(self, person: Person, request: pytest.FixtureRequest):
+        request.getfixturevalue("one_screen")
+        return present(person, "figure-8", 0, 2)
+
+    @pytest.mark.usefixtures("show")
+    def test_the_bar_has_only_what_if(self, person: Person) -> None:
+        buttons = person.window.findChild(WhatIfBar).buttons
+        assert [name for name, button in buttons.items() if button.isVisible()] == ["what-if"]
+
+    @pytest.mark.usefixtures("show")
+    def test_a_lost_message_plays_by_itself_to_its_outcome(self, person: Person) -> None:
+        click(person, "what-if")
+        type_at(person.window.canvas, "11")
+        person.wait(20, frames=200)
+        assert not person.session.playback.playing
+        assert ONLY_TIME in person.window.controller.caption
+
+    def test_one_escape_returns_from_nested_questions_to_the_votes(
+        self, person: Person, show
+    ) -> None:
+        type_at(person.window.canvas, "80\n5\n")
+        stop, hands = show.stop, show.shown.run.progress.poll.hands
+        ask(person, *FOUR)
+        ask(person, "Lost message…", "AppendEntries S1 → S2")
+        ask(person, "An action…", "Crash leader")
+        ask(person)
+        person.press("Esc")
+        assert (show.stop, show.shown.run.progress.poll.hands) == (stop, hands)
+        assert not offered(person.window)
+
+    @pytest.mark.usefixtures("show")
+    def test_half_of_a_fresh_cluster_elects_no_leader(self, person: Person) -> None:
+        ask(person, *FOUR)
+        assert person.window.controller.caption == size_sentence(4)
+        for action in ("Partition 2 | 2", "Crash leader", "Election"):
+            ask(person, "An action…", action)
+        person.window.controller.finish_move()
+        assert (person.state.hosts[3].server.current_term, leader_of(person.state.hosts)) == (
+            2,
+            None,
+        )
+
+    def test_a_loss_in_a_fresh_cluster_can_be_kept_as_a_slide(self, person: Person, show) -> None:
+        ask(person, *FOUR)
+        ask(person, "Lost message…", "AppendEntries S1 → S2")
+        while not show.detours.story.run.is_over:
+            show.detours.forward()
+        kept, plans = person.state.hosts, person.window.class_plans
+        click(person, "keep")
+        plans.open(str(plans.path))
+        plans.show.open(1)
+        assert person.state.hosts == kept
+
+
+def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> None:
+    present(person, "figure-8", 0, 2).detours.offer_actions()
+    assert not offered(person.window)
+    choose(person.window.presenter.console, *FOUR)
+    assert len(person.state.hosts) == 4
+
+
+def test_a_presentation_without_slides_has_the_usual_buttons(person: Person) -> None:
+    leader = person.elect()
+    press(person, "present")
+    QApplication.processEvents()
+    bar = person.window.findChild(DemoBar)
+    shown = [name for name, button in bar.buttons.items() if button.isVisible()]
+    assert shown == ["play", "request", "crash-leader", "partition"]
+    bar.buttons["crash-leader"].click()
+    assert not person.state.hosts[leader].is_up
+    press(person, "present")
+    assert not bar.isVisible()
