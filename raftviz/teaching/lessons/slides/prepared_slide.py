@@ -236,7 +236,21 @@ class PreparedSlide:
             return [
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
+        return [self._shared_moment(title, self.stops[:1] if self.choices.only_bookmarks else ())]
+
+    def printed_run(self, title: str) -> SharedRun:
+        """Return a moment for a handout, whose one picture follows the teacher's sentences."""
+        described = [stop for stop in self.stops if stop.name in self.choices.sentences]
+        return self._shared_moment(title, described)
+
+    def _shared_moment(self, title: str, passed: Sequence[Stop]) -> SharedRun:
+        """Return the moment from the last of the ``passed`` stops on, but not from after its question."""
+        assert self.moment is not None
         start, end, prediction = self.moment.start, self.moment.end, self.moment.prediction
+        limit = prediction.asked if prediction else end
+        for cursor in (stop.cursor for stop in passed if stop.cursor.branch is limit.branch):
+            if (cursor.count, cursor.time_us) <= (limit.count, limit.time_us):
+                start = cursor
         stretches = tuple(
             Stretch(side, start, end)
             if side is self.session
@@ -249,4 +263,4 @@ class PreparedSlide:
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
-        return [attrs.evolve(shared, has_cluster=self.has_cluster)]
+        return attrs.evolve(shared, has_cluster=self.has_cluster)

@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.stop_choices import read_choices
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slides.prepared_slides import prepared
 
 pytestmark = pytest.mark.slow
@@ -20,7 +21,7 @@ CLAIMS = [
     (2, "three copies", 'copies("book Bob") == 3 and S1.commit_index == 1 and can_win(S5)'),
     (2, "replaced", 'leader == S5 and copies("book Bob") == 1 and not received("seat 2")'),
     (3, "committed", 'committed("book Bob") and committed("book Dan")'),
-    (3, "refused", "refusals(S5) == 2 and not can_win(S5)"),
+    (3, "refused", "votes(S5) == 2 and not can_win(S5)"),
     (4, "two seats", 'logs_agree and value(S1, "seat 3") == "Bob"'),
     (5, "one seat", 'entry(S2, 3).is_repeated and received("seat 2")'),
     (6, "stale", 'received("1") and not linearizable'),
@@ -97,3 +98,20 @@ def test_each_wrong_answer_has_a_consequence(votes, index):
         assert result_of(finding).kind in ("harm", "delay")
     else:
         assert stored_verdict([question.belief(wrong)]).story
+
+
+def test_a_page_begins_at_the_first_bookmark(live):
+    (run,) = live[1].shared_runs("A")
+    assert run.stretches[0].start == live[1].stops[0].cursor
+
+
+def test_the_picture_of_a_handout_shows_what_the_sentences_have_told(slides, live):
+    run = HandoutPart.of_slide(slides[0], live[1]).content
+    assert run.stretches[0].start == live[1].stops[-1].cursor
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_handout_prints_the_title_of_the_sliders_once(slides, live):
+    parts = [HandoutPart.of_slide(slides[13], live[14])]
+    html = "".join(section.html for section in result_of(composing("A", parts, answers=False)))
+    assert html.count(slides[13].title) == 1

@@ -87,7 +87,7 @@ class HandoutPart:
         if isinstance(prepared, ExportedPicture):
             return cls(slide.title, prepared, slide.note)
         if prepared is not None and prepared.moment is not None:
-            return cls(slide.title, prepared.shared_runs(slide.title)[0], slide.note)
+            return cls(slide.title, prepared.printed_run(slide.title), slide.note)
         if prepared is not None and prepared.run is not None:
             return cls(slide.title, (prepared.retold_lesson(), prepared.steps), slide.note)
         return cls(slide.title, None, slide.note)
@@ -189,7 +189,7 @@ class _Composer:
         solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1, level)
         # All generated tests have the part and the minutes of the final test, even two rounds.
         is_chosen_by_teacher = number_of_test(lesson.name) > MAX_NUMBER
-        if len(numbers) == len(lesson.steps) and not is_chosen_by_teacher:
+        if len(numbers) == len(lesson.steps) and not (is_chosen_by_teacher or _is_slide(lesson)):
             about = f"{escape(lesson.part)} · {counted(lesson.minutes, 'minute')}"
             self.solutions.heading += f"<p>{about}</p>"
         if lesson.hidden_variant:
@@ -207,7 +207,8 @@ class _Composer:
         solved: dict[int, StepPart],
         numbers: range,
     ) -> Generator[None, None, None]:
-        title, earlier = f"<h3>{escape(step.title)}</h3>", self.solutions.heading
+        title = "" if _is_slide(lesson) else f"<h3>{escape(step.title)}</h3>"
+        earlier = self.solutions.heading
         self.solutions.heading += title
         has_asked = lesson.name in self._asked
         public = _for_students(lesson, step, numbers)
@@ -344,6 +345,12 @@ class _Composer:
             self.sheets.end_page("<p><i>Write your answer before you turn the page.</i></p>")
             self._open.clear()
         self.sheets.add(html)
+
+
+def _is_slide(lesson: model.Lesson) -> bool:
+    """Return whether a lesson only wraps the sliders of a slide, and repeats its title."""
+    first, *others = lesson.steps
+    return not others and first.is_only_story and first.title == lesson.title
 
 
 def _cluster_of(part: HandoutPart) -> _Cluster:
