@@ -32,7 +32,9 @@ Section = tuple[str, str]
 class Passage:
     """A text that a search can find. ``target`` is the name that opens it."""
 
-    kind: Literal["Command", "Logs", "Glossary", "Rule", "Lesson", "Scenario", "Bug", "Guide"]
+    kind: Literal[
+        "Command", "Logs", "Glossary", "Rule", "Lesson", "Scenario", "Bug", "Guide", "What if"
+    ]
     target: str
     title: str
     text: str

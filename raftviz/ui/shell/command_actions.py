@@ -10,6 +10,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, always, obstacle_of, obstacle_text
 from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
 
 _CONDITIONAL = [c for c in COMMANDS if c.can is not always or c.says or c.checked or c.acts]
 """The commands whose menu entries can be disabled, have a check mark, or change their text."""
@@ -62,7 +63,7 @@ class CommandActions:
             )
 
     def _run(self, command: WindowCommand) -> None:
-        command.run(self._context)
+        self._context.get(CommandFeedback).run(command)
         self.update()
 
     def update(self) -> None:
@@ -99,12 +100,12 @@ class CommandActions:
         if action.isEnabled():
             action.trigger()
         else:
-            self._context.session.show_status(obstacle_of(action))
+            self._run(next(other for other in COMMANDS if other.id == command))
 
     def explain_key(self, key: QKeySequence) -> None:
         """If the user pressed the shortcut of a disabled command, say why the command cannot run now."""
         for command in _CONDITIONAL:
             action = self._context.actions[command.id]
             if not action.isEnabled() and key in action.shortcuts():
-                self._context.session.show_status(obstacle_of(action))
+                self._run(command)
                 return

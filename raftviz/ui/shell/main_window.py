@@ -111,7 +111,9 @@ class MainWindow(WindowParts):
         from raftviz.ui.base.files.recent_menu import RecentMenu
         from raftviz.ui.base.files.session_opener import SessionOpener
         from raftviz.ui.shell.appearance import AppearanceController
+        from raftviz.ui.shell.command_table import COMMANDS
         from raftviz.ui.shell.layouts import Layouts
+        from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
         from raftviz.ui.teaching.classes.plans import ClassPlans
         from raftviz.ui.teaching.home.controller import HomeController
         from raftviz.ui.teaching.homework.controller import HomeworkController
@@ -138,6 +140,7 @@ class MainWindow(WindowParts):
             Layouts(self, lambda theme: self.looks.wear(theme or preferred_theme(preferred)))
         )
         self.presenter = register(self.layouts.presenter)
+        register(CommandFeedback(context, COMMANDS))
         self.looks = register(AppearanceController(self, self.layouts))
         self.recent = register(RecentMenu(self.filing, self.opener, preferred, self.menu_bar))
         self.home = register(HomeController(context))

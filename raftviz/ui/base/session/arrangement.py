@@ -64,6 +64,8 @@ class Arrangement(QObject):
 
     changed = Signal()
     """Emitted after a request, and after a change of the situation."""
+    page_refused = Signal(str)
+    """Emitted with the id of a requested panel that would cover a slide."""
     room_changed = Signal()
     """Emitted when ``roomy`` changes."""
     roomy: Place | None = None
@@ -171,8 +173,10 @@ class Arrangement(QObject):
         place = self.places[panel]
         if panel in self.shown and not self.is_closable(panel):
             return
-        is_unasked = self.is_stray_key and panel not in self.situation.named
-        if self.situation.is_slide and (self.covers_stage(panel) or is_unasked):
+        if self.situation.is_slide and self.covers_stage(panel):
+            self.page_refused.emit(panel)
+            return
+        if self.situation.is_slide and self.is_stray_key and panel not in self.situation.named:
             return
         replaced = [place]
         if place is Place.DRAWER:

@@ -50,7 +50,7 @@ def _toggle_search(context: AppContext) -> None:
     view = open_rules(context)
     if view.searches.job.runs:
         view.searches.stop()
-    else:
+    elif context.is_panel_shown(PanelId.RULES):  # A slide refuses the page.
         view.search(exhaustive=False)
 
 

@@ -6,6 +6,8 @@ from contextlib import suppress
 import attrs
 
 from raftviz.core.analysis.position_text import read_position
+from raftviz.core.explain.bug_text import title_of
+from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, what_if_question
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import next_bookmark
 from raftviz.files.scenario_files import read_text
@@ -19,6 +21,9 @@ from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.view_commands import show_guides
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.what_if.another_rule import show_change
+from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
@@ -39,12 +44,27 @@ def pasted_logs(typed: str) -> list[Passage]:
     return []
 
 
+def _slide_detours(context: AppContext) -> Detours | None:
+    """Return the detours of the live slide that a class watches, or None."""
+    show = context.get(ClassPlans).show
+    return show.detours if show and show.detours.is_presented() else None
+
+
+def _what_if_passage(change: str) -> Passage:
+    """Return the question about a change. The class can read it, so it does not tell the verdict."""
+    question = what_if_question(change)
+    return Passage("What if", change, question, question, unshown=title_of(change), weight=2)
+
+
 def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
     """Yield the texts in small groups, so that the user can type while they are read.
 
     While a question is open, these are only the glossary and the titles of lessons and guides.
+    During a talk, the questions about changed rules come in addition.
     """
     lessons, is_asked = context.get(LessonController), is_question_open(context)
+    if _slide_detours(context):
+        yield map(_what_if_passage, SUPPOSITIONS)
     for path in catalog.lessons_in(catalog.shipped_folder()):
         catalog.read_listed_file(path)  # fills the cache for ``known_lessons``
         yield ()
@@ -71,7 +91,7 @@ def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
 
 def watch(context: AppContext, run: Passage) -> None:
     """Show the run of a scenario, a lesson or a bug."""
-    if run.kind == "Bug":
+    if run.kind == "Bug" and not _slide_detours(context):
         open_rules(context).watch(run.target)
     else:
         open_passage(context, run)
@@ -83,6 +103,13 @@ def _skip_preparation(context: AppContext) -> None:
     if controller.session.playback.playing and (bookmark := next_bookmark(controller.session)):
         controller.seek(bookmark.time_us)
         controller.play()
+
+
+def _open_change(context: AppContext, change: str) -> None:
+    if detours := _slide_detours(context):
+        show_change(detours, change)
+    else:
+        open_rules(context).describe(change)
 
 
 def open_passage(context: AppContext, passage: Passage) -> None:
@@ -97,8 +124,8 @@ def open_passage(context: AppContext, passage: Passage) -> None:
             context.show_in_panel(PanelId.GLOSSARY, passage.target)
         case "Rule":
             context.show_in_panel(PanelId.RULES, passage.target)
-        case "Bug":
-            open_rules(context).describe(passage.target)
+        case "What if" | "Bug":
+            _open_change(context, passage.target)
         case "Scenario":
             text = read_text(passage.target)
             context.get(SessionOpener).open_text(

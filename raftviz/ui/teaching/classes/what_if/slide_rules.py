@@ -47,10 +47,10 @@ CHANGES_OF_RULES: dict[str, tuple[str, ...]] = {
 """The changes that rules of the rule book suggest. Rare rules come first, because they say most about a slide."""
 
 CHANGES_OF_SLIDERS: dict[str, tuple[str, ...]] = {
-    "pipeline batch": ("one_entry_per_request", "count_next_index", "pipeline_unchecked"),
+    "pipeline max_entries": ("one_entry_per_request", "count_next_index", "pipeline_unchecked"),
     "latency": ("ack_before_commit", "commit_needs_all"),
-    "disk parallel_write": ("log_not_persisted", "always_saves"),
-    "timeout heartbeat": ("same_timeout_again", "timer_reset_by_anyone"),
+    "disk": ("log_not_persisted", "always_saves"),
+    "election_timeout": ("same_timeout_again", "timer_reset_by_anyone"),
     "pre_vote check_quorum": ("vote_despite_leader", "one_follower_is_enough"),
 }
 """The changes that the settings on sliders suggest."""
