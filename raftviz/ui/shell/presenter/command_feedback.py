@@ -51,12 +51,11 @@ class CommandFeedback(QObject):
 
     def run(self, command: WindowCommand) -> None:
         """Run a command, or say why it cannot run now."""
-        show = self._plans.show
-        self._is_listening = self._presenter.showing and command.id not in _TALK_COMMANDS
-        if not self._is_listening:
-            self._try(command)
-            return
-        self._presenter.prompt.hide()
+        is_watched = self._presenter.showing and command.id not in _TALK_COMMANDS
+        show = self._plans.show if is_watched else None
+        self._is_listening = is_watched
+        if is_watched:
+            self._presenter.prompt.hide()
         if show and command.id in _RULE_COMMANDS and show.detours.is_presented():
             from raftviz.ui.teaching.classes.what_if.another_rule import rule_offers  # noqa: PLC0415 - rarely needed
 
@@ -64,18 +63,16 @@ class CommandFeedback(QObject):
             show.detours.offers_wanted.emit(rule_offers(show))
         elif show and command.group in _CLUSTER_GROUPS and not show.shows_cluster:
             self._say(NO_CLUSTER, command.title)
-        else:
-            self._run_visibly(command)
-
-    def _try(self, command: WindowCommand) -> None:
-        if obstacle := obstacle_of(self._context.actions[command.id]):
+        elif obstacle := obstacle_of(self._context.actions[command.id]):
             self._context.session.show_status(obstacle)
+        elif is_watched:
+            self._run_visibly(command)
         else:
             command.run(self._context)
 
     def _run_visibly(self, command: WindowCommand) -> None:
         before, self._has_answered = self._appearance(), False
-        self._try(command)
+        command.run(self._context)
         if not self._has_answered and self._presenter.showing and self._appearance() == before:
             self._say(NO_CHANGE, command.title)
 

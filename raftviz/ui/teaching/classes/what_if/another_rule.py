@@ -24,7 +24,7 @@ from raftviz.ui.teaching.classes.what_if.slide_rules import likely_changes
 from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
-ANOTHER_RULE, ALL_RULES = "Another rule", "All rules…"
+ANOTHER_RULE, ALL_RULES = "Another rule…", "All rules…"
 
 _OPENING = "Here is another cluster, whose servers follow this rule."
 _RAFT_PROGRESSES = "With Raft's rule, the same cluster makes progress."
@@ -47,7 +47,7 @@ def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
 def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
     """Return the changes that fit the slide, and a choice that leads to all changes by topic."""
     topics = [
-        WhatIfOffer(section.title, partial(_offers, show.detours, _changes_in(section)))
+        WhatIfOffer(f"{section.title}…", partial(_offers, show.detours, _changes_in(section)))
         for section in SECTIONS
     ]
     likely = likely_changes(show.shown) if show.shown else []

@@ -1,0 +1,121 @@
+"""A teacher answers a question about another rule without leaving the talk."""
+
+from collections.abc import Iterator
+from unittest.mock import Mock
+
+import pytest
+
+from raftviz.core.reference.catalogue import CHANGES
+from raftviz.core.reference.catalogue.suppositions import (
+    LONGEST_LOG,
+    SUPPOSITIONS,
+    TWO_COPIES,
+    what_if_question,
+)
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.decisions.decision import CASES
+from raftviz.tools.search.verdict.model import Safety
+from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.shell.palette.dialog import CommandPalette
+from raftviz.ui.teaching.classes.what_if.another_rule import ANOTHER_RULE, rule_offers, show_change
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.slide_rules import (
+    CHANGES_OF_RULES,
+    CHANGES_OF_SLIDERS,
+    USUAL_CHANGES,
+    likely_changes,
+)
+from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
+from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
+from tests.ui.user import Person
+
+__all__ = ["one_screen", "person"]
+
+CLASS = "class-of-45-minutes"
+
+
+def test_each_change_has_its_own_question() -> None:
+    assert tuple(SUPPOSITIONS) == CHANGES
+    assert len({*SUPPOSITIONS.values()}) == len(CHANGES)
+
+
+def test_the_suggested_changes_exist() -> None:
+    for changes in (USUAL_CHANGES, *CHANGES_OF_RULES.values(), *CHANGES_OF_SLIDERS.values()):
+        assert {*changes} <= {*CHANGES}
+
+
+def test_the_rule_of_each_decision_suggests_changes() -> None:
+    rules = {*" ".join(CHANGES_OF_RULES).split()}
+    assert {case.rule for case in CASES.values()} <= rules <= {*RULES}
+
+
+def choose_all(offers: list[WhatIfOffer]) -> Iterator[None]:
+    for offer in offers:
+        following = offer.choose()
+        yield from choose_all(following) if following else [None]
+
+
+@pytest.mark.slow
+def test_each_change_is_offered_and_shows_what_its_verdict_says() -> None:
+    show, seen = Mock(shown=None), []
+    for _ in choose_all(rule_offers(show)):
+        method, (shown, title, *sentence), _ = show.detours.method_calls[-1]
+        run = shown.run if method == "tell" else shown
+        (change,) = run.history.settings.variants
+        verdict = stored_verdict([change])
+        seen.append(change)
+        assert title.startswith(what_if_question(change))
+        if verdict.story is None:
+            assert sentence == [verdict.reason]
+            assert leader_of(run.moment.state.hosts), change
+        elif verdict.safety is Safety.UNSAFE:
+            run.finish(-1)
+            assert run.violations, change
+        else:
+            assert verdict.headline in shown.outcome
+    assert sorted(seen) == sorted(CHANGES)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestOnSlides:
+    def test_three_inputs_play_the_harm_and_esc_returns(self, person: Person) -> None:
+        show = present(person, CLASS, 2)
+        stop = show.stop
+        click(person, "what-if")
+        choose(person.window, ANOTHER_RULE, SUPPOSITIONS[LONGEST_LOG].capitalize())
+        assert what_if_question(LONGEST_LOG) in projected(person)
+        person.wait(25, frames=250)
+        assert show.detours.endings.yours.text == stored_verdict([LONGEST_LOG]).headline
+        person.press("Esc")
+        assert show.stop is stop
+
+    def test_the_rule_of_a_slide_comes_first(self, person: Person) -> None:
+        show = present(person, CLASS, 2)
+        for slide, change in {2: "many_votes", 5: TWO_COPIES, 11: "pipeline_unchecked"}.items():
+            show.open(slide)
+            assert likely_changes(show.shown)[0] == change
+
+    def test_an_action_continues_with_the_changed_rule(self, person: Person) -> None:
+        show = present(person, "figure-8", 0)
+        for change in (LONGEST_LOG, "no_no_op"):
+            show_change(show.detours, change)
+            show.detours.perform(Crash(2))
+            assert not person.session.moment.state.hosts[2].is_up
+            assert person.session.moment.named_variants == (change,)
+
+    def test_the_key_of_rules_offers_the_changes(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        person.press("F2")
+        assert SUPPOSITIONS["commit_any_term"] in offered(person.window)[0].text().lower()
+
+    def test_the_search_plays_a_change_even_at_an_open_question(self, person: Person) -> None:
+        show = present(person, "figure-8", 0, 2)
+        press(person, "palette")
+        palette = person.window.findChild(CommandPalette)
+        palette.line.setText("what if the lease never ends")
+        palette.finish_index()
+        palette.line.returnPressed.emit()
+        assert show.detours.title.startswith(what_if_question("lease_never_ends"))
