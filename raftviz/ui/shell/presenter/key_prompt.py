@@ -36,7 +36,11 @@ class KeyPrompt(QObject):
         label.setParent(screen)
         label.setFont(font)
         label.setText(text)
+        label.setWordWrap(False)
         label.adjustSize()
+        if label.width() > (room := screen.width() - 16):
+            label.setWordWrap(True)
+            label.resize(room, label.heightForWidth(room))
         label.move(screen.width() - label.width() - 8, screen.height() - label.height() - 8)
         label.show()
         label.raise_()
