@@ -290,24 +290,18 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
 def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
     command = due.command
     entry = say(
-        "You now apply {index:entry} ({command}), which is request {serial} of {client}.",
+        "You now apply the committed {index:entry} ({command}). It is request {serial} of {client}.",
         index=due.index,
         command=command_words(command.text),
         serial=command.serial,
-        client=_session_name(command.session_key),
+        client=due.owner(command.session_key),
     )
     if not due.sessions:
         return entry, say("Your table of sessions is empty.")
     named = sorted(due.sessions, key=lambda key: key != command.session_key)[:_MOST_NAMED]
-    rows = (
-        f"request {due.sessions[key]} of {_session_name(key)}" for key in sorted(named, key=abs)
-    )
+    rows = (f"request {due.sessions[key]} of {due.owner(key)}" for key in sorted(named, key=abs))
     more = ", and others" * (len(due.sessions) > len(named))
-    return entry, say("Your table of sessions has {rows}.", rows=", ".join(rows) + more)
-
-
-def _session_name(key: int) -> str:
-    return f"session {key}" if key > 0 else f"client {-key}"
+    return entry, say("Your table of sessions has {rows}.", rows=" and ".join(rows) + more)
 
 
 def _read_facts(read: d.WaitingRead, sender: int) -> tuple[Phrase, ...]:

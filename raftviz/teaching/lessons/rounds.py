@@ -15,7 +15,7 @@ FLIGHT = f"machine=seats {CLUSTER}"
 """The settings of *Practice*."""
 
 _REQUEST = re.compile(r"^( *)request \S+ to (S\d+).*$", re.MULTILINE)
-_OF_CLIENT = re.compile(r'request "(append|get) x[^"]*" (to S\d+ from C(\d+))')
+_OF_CLIENT = re.compile(r"request (append|get) x(?: [A-Z])? (to S\d+ from C(\d+))")
 
 
 def with_passengers(lesson: str) -> str:

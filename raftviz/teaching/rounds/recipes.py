@@ -37,10 +37,11 @@ _A_TAKES_OVER = (
     "write me; copy me -> a c; reboot me; elect a with b d from the start; copy a -> me?"
 )
 _I_SHRINK = "lead me; members me -> me a b"
-_A_GROWS = (
-    "begin a; write a; copy a -> me b c d; members a -> a b c; copy a -> me b c d; "
-    "members a -> me a b c d; copy a -> me b c d up to +4; copy a -> me d"
-)
+_A_HAS_THREE = "begin a; write a; copy a -> me b c d; members a -> a b c; copy a -> me b c d"
+_I_JOIN = "copy a -> me b c d up to +4; copy a -> me d"
+_A_GROWS = f"{_A_HAS_THREE}; members a -> me a b c d; {_I_JOIN}"
+_A_REPLACES = f"{_A_HAS_THREE}; members a -> me c d; {_I_JOIN}"
+_I_REPLACE = "begin me; write me; copy me -> a b c d; members me -> me a b; copy me -> a b c d; members me -> b c d; copy me -> a b c d up to +4"
 _B_HAS_SHRUNK = "lead b; members b -> me b c; copy b -> me a c d up to +1"
 _I_CONTINUE = f"{_B_HAS_SHRUNK}; copy b -> me up to +1; elect me with a b c d; write me"
 
@@ -218,9 +219,9 @@ RECIPES = {
         Recipe(d.LEAD, d.JOINT_ENOUGH_VOTES, f"{_A_GROWS}; elect me with a d; reach me -> b?"),
         Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, f"{_A_GROWS}; elect me with d; reach me -> a?"),
         Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, f"{_B_HAS_SHRUNK}; copy b -> c; elect me with d; reach me -> a?"),
-        Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, "lead a; members a -> me a b; copy a -> me; elect me with a?"),
+        Recipe(d.LEAD, d.JOINT_TOO_FEW_VOTES, f"{_A_REPLACES}; elect me with d?"),
         Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, f"{_I_SHRINK}; {_MAJORITY_RESPONDS}"),
-        Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, "lead me; members me -> a b c; copy me -> b; copy me -> a?"),
+        Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, f"{_I_REPLACE}; copy me -> b; copy me -> c?"),
         Recipe(d.COMMIT, d.JOINT_ENOUGH_COPIES, f"{_I_CONTINUE}; copy me -> a d; copy me -> c?"),
         Recipe(d.COMMIT, d.JOINT_TOO_FEW_COPIES, f"{_I_SHRINK}; write me; copy me -> a?"),
         Recipe(d.COMMIT, d.JOINT_TOO_FEW_COPIES, f"{_I_CONTINUE}; copy me -> d; copy me -> a?"),

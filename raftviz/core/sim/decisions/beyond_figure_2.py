@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import NO, YES, YOU, YOUR, OpenDecision
 from raftviz.core.sim.links.network import Flight
-from raftviz.raft.addresses import mentions
+from raftviz.raft.addresses import Naming, mentions
 from raftviz.raft.messages import AppendEntriesResponse, InstallSnapshotRequest
 from raftviz.raft.quorum import Configuration, is_quorum, majority_text
 from raftviz.raft.rules import execute
@@ -20,7 +20,7 @@ from raftviz.raft.transition import Transition
 
 
 def about_execution(
-    flight: Flight, me: Server, members: Configuration, raft: Transition
+    flight: Flight, me: Server, members: Configuration, raft: Transition, naming: Naming
 ) -> Iterator[OpenDecision]:
     """Yield whether the server executes the last command that the message lets it apply."""
     applied = raft.server.log.slice_with_compacted(me.last_applied + 1, raft.server.last_applied)
@@ -36,20 +36,22 @@ def about_execution(
     sessions = {key: serial for key, (serial, _) in replica.sessions.items()}
     last = sessions.get(command.session_key, 0)
     if after.sessions[command.session_key][0] == last:
-        right, case, done = NO, d.REPEATED_REQUEST, f"already executed its request {last}"
+        right, case, done = NO, d.REPEATED_REQUEST, f"already executed this client's request {last}"
     else:
         right, case = YES, d.NEW_REQUEST
         done = (
-            f"executed its requests only up to {last}" if last else "executed none of its requests"
+            f"executed this client's requests only up to {last}"
+            if last
+            else "executed no request of this client"
         )
     clause = say(
-        "{index:entry} was request {serial} of a client, and {you} had {done}",
+        "{index:entry} was request {serial} of its client, and {you} had {done}",
         index=index,
         serial=command.serial,
         you=YOU,
         done=done,
     )
-    execution = d.DueCommand(index, command, sessions, len(earlier))
+    execution = d.DueCommand(index, command, sessions, len(earlier), naming)
     yield OpenDecision(
         d.EXECUTE, flight, me, members, (YES, NO), right, case, clause, execution=execution
     )

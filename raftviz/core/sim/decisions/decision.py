@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
-from raftviz.raft.addresses import mention
+from raftviz.raft.addresses import Naming, mention
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequest
@@ -116,6 +116,11 @@ class DueCommand:
     command: Command
     sessions: Mapping[int, int] = attrs.field(hash=False)
     earlier: int
+    naming: Naming = attrs.field(eq=False)
+
+    def owner(self, session_key: int) -> str:
+        """Return the name of a session's client. Of a registered session, a server knows only the id."""
+        return f"session {session_key}" if session_key > 0 else self.naming.name(session_key)
 
 
 @attrs.frozen

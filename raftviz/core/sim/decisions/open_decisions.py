@@ -18,7 +18,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import VARIANT_ERRORS, World
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import mention, mentions
+from raftviz.raft.addresses import Naming, mention, mentions
 from raftviz.raft.algorithm import receive
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
@@ -56,7 +56,8 @@ def open_decisions(world: World, flight: Flight) -> dict[str, OpenDecision]:
         arrival = _Arrival(cluster, host, flight, heard=world.heard_recently(host))
     except VARIANT_ERRORS:  # An earlier mistake has left a state that the correct rules reject.
         return {}
-    found = {decision.name: decision for decision in arrival.decisions()}
+    naming = world.history.naming_in(world.branch)
+    found = {decision.name: decision for decision in arrival.decisions(naming)}
     return {name: found[name] for name in d.DECISIONS if name in found}
 
 
@@ -76,13 +77,13 @@ class _Arrival:
         self._raft = receive(cluster, self._me, flight.source, flight.message, heard_recently=heard)
         self._reasons = {explanation.reason for explanation in self._raft.because}
 
-    def decisions(self) -> Iterator[OpenDecision]:
+    def decisions(self, naming: Naming) -> Iterator[OpenDecision]:
         handled = self._flight, self._me, self._members, self._raft
         if isinstance(self._flight.message, messages.InstallSnapshotRequest):
             yield from about_snapshot(*handled)
             return
         yield from map(_with_joint_case, self._of_figure_2())
-        yield from about_execution(*handled)
+        yield from about_execution(*handled, naming)
         if self._cluster.options.reads == "index":
             yield from about_read(*handled)
 

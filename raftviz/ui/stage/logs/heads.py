@@ -4,7 +4,7 @@ import msgspec
 
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.viewpoint import asked_flight, named_index
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
 from raftviz.ui.stage.model.state import StageState
 
 
@@ -65,7 +65,7 @@ def _seen_head(state: StageState, host: Host) -> RowHead:
     if flight is None or flight.source != host.id:
         return RowHead(name)
     term = host.server.current_term
-    if named_index(flight) is None:
+    if named_index(flight) is None and not isinstance(flight.message, InstallSnapshotRequest):
         return RowHead(name, "responds", term, str(term))
     return RowHead("The request", "", term, str(term), f"from {name}")
 

@@ -6,10 +6,11 @@ from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.vote_states import votes_of
+from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.server import Candidate
+from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.notes import Lines
@@ -94,6 +95,28 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
         is_vote = isinstance(flight.message, RequestVoteResponse)
         earlier = news.get(flight.source, ()) if is_vote else ()
         news[flight.source] = *earlier, *_message_lines(state, flight)
+    me, viewpoint = hosts[you].server, state.moment.secrecy.viewpoint
+    if flight and viewpoint and viewpoint.decision == READ:
+        news = _read_news(me, flight)
+    if (members := me.log.configuration) and members.outgoing:
+        lists = {"old": members.outgoing, "new": members.voters}
+        for voter in filter(members.has_vote, hosts):
+            kinds = " and ".join(kind for kind in lists if voter in lists[kind])
+            news[voter] = *news.get(voter, ()), f"{kinds} voter"
+    return news
+
+
+def _read_news(leader: Server, flight: Flight) -> dict[int, Lines]:
+    """Return which responses a leader has for its oldest read."""
+    tasks = leader.role.tasks if isinstance(leader.role, Leader) else None
+    if not (tasks and tasks.reads and isinstance(flight.message, AppendEntriesResponse)):
+        return {}
+    read = tasks.reads[0]
+    confirmed = (server for server, number in tasks.confirmed.items() if number >= read.round)
+    news: dict[int, Lines] = dict.fromkeys(confirmed, ("✓ has responded for the read",))
+    when = "after" if flight.message.round >= read.round else "before"
+    news[flight.source] = f"was asked {when} the read", *news.get(flight.source, ())
+    news[leader.id] = (f"a read waits, read index {read.index}",)
     return news
 
 

@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.compat.rounds.drawing import round_of_test
+from raftviz.compat.rounds.recipes import FROZEN_RECIPES
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.raft.server import role_name
@@ -209,8 +210,10 @@ def test_the_checker_warns_if_no_answer_has_an_effect():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("topic", TOPICS)
-@pytest.mark.parametrize("is_on_clock", [False, True])
+@pytest.mark.parametrize(
+    ("topic", "is_on_clock"),
+    [(topic, False) for topic in TOPICS] + [(topic, True) for topic in FROZEN_RECIPES],
+)
 def test_a_round_has_the_same_decision_in_a_lesson_and_in_a_test(topic, is_on_clock):
     drawn = round_of_test(1, topic, 1) if is_on_clock else draw_round(topic, 1, 5)
     for text in (round_lesson(drawn), lesson_text("Test", []) + round_step(drawn)):

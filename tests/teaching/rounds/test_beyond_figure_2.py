@@ -1,0 +1,73 @@
+"""The rounds about clients, reads, snapshots and members."""
+
+from random import Random
+
+import pytest
+
+from raftviz.core.explain.decision_text import unseen_facts
+from raftviz.core.properties.properties import LOG_MATCHING
+from raftviz.core.sim.actions.apply import play_move
+from raftviz.core.sim.actions.decisions import answering
+from raftviz.core.sim.decisions import decision as d
+from raftviz.core.sim.decisions.open_decisions import open_decisions
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.rounds import round_lesson, round_step
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.round import draw_round
+from raftviz.teaching.rounds.situation import Recipe, RoundSituation
+from tests.teaching.rounds.campaign import session_of
+
+
+def situation_with(case: d.Case) -> RoundSituation:
+    return RoundSituation(next(it for it in RECIPES[case.topic] if it.case is case), Random(1))
+
+
+def in_practice(drawn) -> d.OpenDecision:
+    return LessonRun(read_lesson(round_lesson(drawn), "round")).shown_decision
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
+def test_each_recipe_has_the_same_decision_with_passengers(topic: str) -> None:
+    for drawn in (draw_round(topic, number) for number in range(len(RECIPES[topic]))):
+        decision = in_practice(drawn)
+        assert decision.clause == drawn.decision.clause
+        assert all(it.text.startswith("book ") for it in decision.server.log if it.command)
+
+
+def test_the_sessions_have_the_names_of_the_passengers() -> None:
+    decision = in_practice(situation_with(d.REPEATED_REQUEST).as_round("clients", 1))
+    passenger = decision.execution.command.text.removeprefix("book ")
+    assert passenger in str(unseen_facts(decision, 3)[-1])
+
+
+@pytest.mark.parametrize(("answer", "executions"), [(d.NO, 1), (d.YES, 2)])
+def test_of_two_copies_in_one_commit_the_answer_concerns_the_second(answer, executions) -> None:
+    moves = "begin me; p asks me; p retries me; copy me -> a?"
+    situation = RoundSituation(Recipe(d.EXECUTE, d.REPEATED_REQUEST, moves, 3), Random(1))
+    decision = situation.decision
+    play_move(situation.world, answering(decision, answer))
+    assert len(situation.world.hosts[decision.server.id].server.replica.values["x"]) == executions
+
+
+def test_a_snapshot_beyond_the_log_needs_no_decision() -> None:
+    moves = "lead a; write a; copy a -> b; compact a; copy a -> me?"
+    world = RoundSituation(Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, moves, 3), Random(1)).world
+    assert open_decisions(world, *world.flights.values()) == {}
+
+
+def test_entries_after_a_conflicting_snapshot_violate_log_matching() -> None:
+    drawn = situation_with(d.SNAPSHOT_CONFLICTS).as_round("snapshots", 1)
+    session = session_of(drawn)
+    session.dispatch(answering(drawn.decision, d.YES))
+    assert [violation.property for violation in session.checker.violations] == [LOG_MATCHING]
+
+
+def test_a_leader_cannot_choose_the_configuration_that_follows_its_commit() -> None:
+    decision = situation_with(d.JOINT_ENOUGH_COPIES).decision
+    assert max(decision.answers) == decision.server.log.last_index
+
+
+def test_a_test_does_not_call_joint_consensus_a_reduced_cluster() -> None:
+    assert "reduced" not in round_step(draw_round("members", 1))
