@@ -58,29 +58,35 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
         at = lesson.ids.step_index(step)
         steps = range(len(lesson.steps)) if at is None else range(at, at + 1)
         yield
-        run = LessonRun(lesson)
-        coming = named_stops(run, with_slider_stops(_lesson_stops(run, steps)))
-        first = next(coming)
-    prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
-    prepared.unknown_stops = yield from _checking_names(slide, lesson, steps)
-    prepared.add(first)
+        prepared = _without_stops(slide, lesson, text, steps)
+        prepared.find_more_stops()
+    prepared.rehearsal = _without_stops(slide, lesson, text, steps)
+    prepared.unknown_stops = yield from _checking_names(slide, lesson, prepared.rehearsal)
     return prepared
 
 
+def _without_stops(slide: Slide, lesson: Lesson, text: LessonText, steps: range) -> PreparedSlide:
+    """Return a slide with a run of its own, which finds its stops when they are needed."""
+    run = LessonRun(lesson)
+    coming = named_stops(run, with_slider_stops(_lesson_stops(run, steps)))
+    return PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
+
+
 def _checking_names(
-    slide: Slide, lesson: Lesson, steps: range
+    slide: Slide, lesson: Lesson, rehearsal: PreparedSlide
 ) -> Generator[None, None, list[ScriptError]]:
-    """Return an error for each named stop that the steps lack. A separate run finds their stops."""
+    """Return an error for each named stop that the steps lack."""
     ids = [re.escape(step.id) for step in lesson.steps]
     unchecked = "|".join(
-        rf"{step} \d+" if number in steps else f"{step} .+" for number, step in enumerate(ids)
+        rf"{step} \d+" if number in rehearsal.steps else f"{step} .+"
+        for number, step in enumerate(ids)
     )
     wanted = {name for name in read_choices(slide.stops).names if not re.fullmatch(unchecked, name)}
     if not wanted:
         return []
-    run, names = LessonRun(lesson), []
-    for group in named_stops(run, with_slider_stops(_lesson_stops(run, steps))):
-        names += [stop.name for stop in group]
+    names: list[str] = []
+    while rehearsal.find_more_stops():
+        names = [stop.name for stop in rehearsal.all_stops]
         if wanted.issubset(names):
             return []
         yield

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from fractions import Fraction
 from itertools import takewhile
 
@@ -82,6 +83,8 @@ class PreparedSlide:
     """The stops, and those that the teacher has removed."""
     unknown_stops: list[ScriptError] = attrs.field(factory=list)
     """The lines of ``{stops}`` whose stops the run lacks. The slide is shown without them."""
+    rehearsal: "PreparedSlide | None" = None
+    """A separate run of the slide's lesson. It finds later stops while the class sees an earlier one."""
 
     def add(self, stops: Iterable[Stop]) -> None:
         """Append stops, with the teacher's choices."""
@@ -171,16 +174,32 @@ class PreparedSlide:
 
         A lesson is simulated only when it is needed, so that a teacher can also do its tasks by hand.
         """
-        while index >= len(self.stops) and self.text is not None:
-            self.restore(self.all_stops[-1])
-            try:
-                more = next(self._coming, None)
-            except ScriptError as error:
-                raise SlideError(f"the lesson has an error: {error}") from error
-            if more is None:
-                break
-            self.add(more)
+        try:
+            while index >= len(self.stops) and self.find_more_stops():
+                pass
+        except ScriptError as error:
+            raise SlideError(f"the lesson has an error: {error}") from error
         return 0 <= index < len(self.stops)
+
+    def find_more_stops(self) -> bool:
+        """Simulate the lesson up to its next stops. Return False at its end. Raises ScriptError."""
+        if self.text is None:
+            return False
+        if self.all_stops:
+            self.restore(self.all_stops[-1])
+        more = next(self._coming, None)
+        self.add(more or ())
+        return more is not None
+
+    def stops_of_step(self, number: int) -> list[Stop]:
+        """Return all stops in a step of the lesson, or of a moment. The session does not move."""
+        if (other := self.rehearsal) is None:
+            return self.stops
+        with suppress(SlideError):  # The class hears of an error when the slide reaches it.
+            while all(stop.state and stop.state.number <= number for stop in other.stops[-1:]):
+                if not other.has_stop(len(other.stops)):
+                    break
+        return [stop for stop in other.stops if stop.state and stop.state.number == number]
 
     def restore(self, stop: Stop) -> None:
         """Move the session and the lesson to a stop."""

@@ -1,7 +1,8 @@
 """Choose the one text that a class reads at a stop of a slide.
 
 The teacher's sentence replaces the lesson's texts. Otherwise, the class reads only what the lesson has added
-since the previous stop. A short text stands below the picture. A question or a long text stands beside it.
+since the previous stop. If all texts of a slide are short, they stand below the picture. If any stop has a
+question or a long text, all of them stand beside it, so that the picture keeps its place.
 """
 
 from collections.abc import Iterator
@@ -26,7 +27,7 @@ _LONGEST_IN_COLUMN = 330
 
 @attrs.frozen
 class SlideText:
-    """What a slide says. If it says nothing, the sentence about the last event is below the picture."""
+    """What a slide says. If it says nothing, the class reads the sentence about the last event."""
 
     caption: str = ""
     """The plain text below the picture."""
@@ -38,17 +39,29 @@ class SlideText:
     """The index of the question beside the picture, among the blocks of the step."""
     explains: bool = False
     """Whether the question shows its facts, or the explanation of its answer."""
-    keeps_column: bool = False
-    """Whether the room for the text is beside the picture, even if there is no text."""
+    tells_events: bool = False
+    """Whether the sentence about the last event is beside the picture."""
     is_wide: bool = False
     """Whether the text needs more room than the picture."""
     hides_picture: bool = False
     """Whether the text needs the whole screen, because its choices are code."""
+    step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)
+    """The progress of the lesson at this stop."""
+    frame: "SlideFrame | None" = attrs.field(default=None, repr=False)
+    """What the stops share, if their texts are beside the picture."""
+
+    @property
+    def asked(self) -> Question | None:
+        """The question beside the picture."""
+        if self.step is None or self.question is None:
+            return None
+        block = self.step.block_at(self.question)
+        return block if isinstance(block, Question) else None
 
     @property
     def is_beside(self) -> bool:
         """Whether the text is beside the picture, so that no sentence is below it."""
-        return bool(self.sentence or self.blocks or self.explains or self.keeps_column)
+        return bool(self.sentence or self.blocks or self.explains or self.tells_events)
 
     @property
     def has_column(self) -> bool:
@@ -56,29 +69,68 @@ class SlideText:
         return self.is_beside or self.question is not None
 
 
-def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
-    """Return the text of the stop at which the slide rests, or to which it plays. Elsewhere, ``stop`` is None."""
-    step = slide.run.current if slide.run else None
-    if stop and stop.state:
-        step = stop.state.steps[stop.state.number]
-    text = _text(slide, stop, step)
-    question = step.block_at(text.question) if step and text.question is not None else None
-    assert isinstance(question, Question | None)
-    has_code = question is not None and question.about_bug == "code"
-    is_wide = has_code or _is_wide(slide, text, question)
-    text = attrs.evolve(text, is_wide=is_wide, hides_picture=has_code)
-    # Many rows are high and narrow. They keep their place while the texts beside them change.
+@attrs.frozen(eq=False)
+class SlideFrame:
+    """The room for the texts of a slide. In a whole lesson, each step has its own frame."""
+
+    texts: tuple[SlideText, ...]
+    """The texts of all stops, as they stand beside the picture."""
+    has_column: bool
+    is_wide: bool
+
+
+def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
+    """Return the frame for the step with this index. A moment has only step 0."""
+    stops, source = slide.stops_of_step(number), slide.rehearsal or slide
+    texts = [_own_text(source, stop) for stop in stops]
+    # Many rows are high and narrow, so they leave more room beside them than below them.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
     is_narrow = slide.picture == "figure" or has_many_rows
-    if (
-        slide.has_list
-        or (step and step.story)
-        or (is_narrow and any(other.sentence for other in slide.stops))
-    ):
-        text = attrs.evolve(text, keeps_column=True)
-    if text.caption and (text.keeps_column or len(text.caption) > _LONGEST_CAPTION):
-        return attrs.evolve(text, caption="", sentence=text.caption)
+    has_column = (
+        len(slide.steps) > 1
+        or source.has_list
+        or (is_narrow and any(stop.sentence for stop in stops))
+        or any(map(_needs_column, texts))
+    )
+    is_wide = any(_is_wide(slide, text) for text in texts if not text.hides_picture)
+    return SlideFrame(tuple(map(_in_column, texts)), has_column, is_wide)
+
+
+def step_number(slide: PreparedSlide, stop: Stop | None) -> int:
+    """Return the index of the step whose text the class reads."""
+    if stop and stop.state:
+        return stop.state.number
+    return slide.run.number if slide.run else 0
+
+
+def slide_text(
+    slide: PreparedSlide, stop: Stop | None, frame: SlideFrame | None = None
+) -> SlideText:
+    """Return the text of the stop at which the slide rests, or to which it plays. Elsewhere, ``stop`` is None."""
+    text, frame = _own_text(slide, stop), frame or slide_frame(slide, step_number(slide, stop))
+    is_comparison = slide.session.compared is not None  # Two pictures leave no room for a column.
+    if _needs_column(text) or (frame.has_column and not is_comparison):
+        return attrs.evolve(_in_column(text), is_wide=frame.is_wide, frame=frame)
     return text
+
+
+def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
+    """Return the text of a stop without regard to the other stops."""
+    step = slide.run.current if slide.run else None
+    if stop and stop.state:
+        step = stop.state.current
+    text = attrs.evolve(_text(slide, stop, step), step=step)
+    return attrs.evolve(text, hides_picture=bool(text.asked and text.asked.about_bug == "code"))
+
+
+def _needs_column(text: SlideText) -> bool:
+    has_sliders = bool(text.step and text.step.story)
+    return text.has_column or has_sliders or len(text.caption) > _LONGEST_CAPTION
+
+
+def _in_column(text: SlideText) -> SlideText:
+    text = attrs.evolve(text, caption="", sentence=text.sentence or text.caption)
+    return attrs.evolve(text, tells_events=not text.is_beside)
 
 
 def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) -> SlideText:
@@ -96,9 +148,6 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
     if step.question is not None:
         return SlideText("", sentence, blocks, step.block_index, explains=not (sentence or blocks))
     answered = [at for at in step.answers if not (before and before.is_revealed(at))]
-    if answered and sentence and slide.run and not slide.run.current.is_revealed(max(answered)):
-        # The run still plays to the answer. The vote is over, and the sentence tells what happens.
-        return SlideText(sentence=sentence)
     if answered:
         # The teacher has also written the explanation of a question about a moment.
         explains = not sentence or slide.moment is not None
@@ -115,12 +164,15 @@ def _is_code(block: Block) -> bool:
     return isinstance(block, Bugfix)
 
 
-def _is_wide(slide: PreparedSlide, text: SlideText, question: Question | None) -> bool:
+def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
+    question = text.asked
     if any(map(_is_code, text.blocks)):
         return True
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
     if slide.run is None or question is None:
         return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
+    if text.explains and slide.picture == "figure":  # Without a ring, the picture can give up room.
+        prose.append(question.because)
     choices = question.choices(slide.run.lesson.servers).values()
     return (
         sum(map(len, (*map(without_pointers, prose), question.question, *choices)))

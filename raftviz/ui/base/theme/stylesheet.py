@@ -174,6 +174,8 @@ QHeaderView::section { background: $surface; color: $muted; border: none; paddin
 QHeaderView::section:vertical { color: $text; font-weight: 600; padding: 1px 14px; }
 QFrame[block="plain"] { background: $raised; border: 1px solid $edge; border-radius: 8px; }
 QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 8px; }
+QLineEdit[hands="true"], QLineEdit[hands="true"]:focus { padding: 0 2px; border-width: 2px; }
+QLineEdit[hands="true"][quiet="true"]:!hover { border-color: transparent; }
 QPushButton[choice="true"] { text-align: left; background: $surface; }
 QPushButton[row="true"] { text-align: left; background: transparent; padding: 2px 6px;
     border: 1px solid transparent; border-radius: 6px; }

@@ -2,8 +2,16 @@
 
 from PySide6.QtCore import QEvent, QObject
 
+from raftviz.core.explain.point import StagePoint
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.lessons.slides.slide_text import (
+    SlideFrame,
+    SlideText,
+    slide_frame,
+    slide_text,
+    step_number,
+)
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
@@ -31,6 +39,8 @@ class SlideLayout(QObject):
         self._caption = ""
         self._zoom: float | None = None
         self._text_scale = 1.0
+        self._frame: tuple[PreparedSlide, int, SlideFrame] | None = None
+        """The slide and the step that the class sees, with their frame."""
         assert plans.show is not None
         self._signals = (
             plans.show.vote.changed,
@@ -43,6 +53,7 @@ class SlideLayout(QObject):
         )
         for signal in self._signals:
             signal.connect(self._follow)
+        window.caption.point_shown.connect(self._tell_event)
         window.installEventFilter(self)
         plans.show.ended.connect(self._remove)
 
@@ -72,9 +83,13 @@ class SlideLayout(QObject):
             text = SlideText(caption=stop.sentence if stop else "")
             self._leave_hall()
         else:
-            text = slide_text(slide, stop)
+            text = slide_text(slide, stop, self._frame_of(slide, stop))
             # The sentences about another run need the width below the picture. Only a question stays.
-            if show.vote.is_active or (is_aside and (text.hides_picture or text.question is None)):
+            if (
+                show.vote.is_active
+                or show.detours.title
+                or (is_aside and (text.hides_picture or text.question is None))
+            ):
                 text = SlideText()
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
             window.stage.logs.set_what_if(active=show.detours.current is not None)
@@ -85,7 +100,7 @@ class SlideLayout(QObject):
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
-            window.headline.setText(show.vote.headline or title)
+            window.headline.setText(show.detours.title or show.vote.headline or title)
             has_band = (is_aside or not text.is_beside) and show.vote.endings is None
             self._arrange(text, has_band=has_band)
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
@@ -94,6 +109,17 @@ class SlideLayout(QObject):
             self._caption = ""
         else:
             self._say(text.caption)
+
+    def _frame_of(self, slide: PreparedSlide, stop: Stop | None) -> SlideFrame:
+        number = step_number(slide, stop)
+        if self._frame is None or self._frame[:2] != (slide, number):
+            self._frame = slide, number, slide_frame(slide, number)
+        return self._frame[2]
+
+    def _tell_event(self, point: StagePoint) -> None:
+        is_own = self._controller.session is self._controller.own_session
+        sentence = point.headline.sentence if is_own else ""  # Another run has the band.
+        self._lessons.audience.tell_event(sentence, is_violation=point.headline.is_violation)
 
     def _show_mark(self, mark: str) -> None:
         for label in (self._window.slide_mark, self._title_card.mark):

@@ -132,6 +132,8 @@ class Caption(QFrame):
     """
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
+    point_shown = Signal(object)
+    """Emitted with the ``StagePoint`` whose sentence the caption shows."""
     steps_wanted = Signal()
     """Emitted when the user clicks the steps."""
 
@@ -242,6 +244,7 @@ class Caption(QFrame):
             self._silence = ""
         self._say(told.sentence)
         self._told = moment if told.sentence else None
+        self.point_shown.emit(point)
 
     def show_hint(self, text: str) -> None:
         """Show a hint instead of the steps. An empty text removes the hint."""

@@ -383,6 +383,7 @@ class LessonPanel(View):
 
             self.sliders = StepSliders(self._context, run, story, self)
             self._page.widgets.new_sliders = self.sliders.new_column
+            self._page.widgets.sample_sliders = self.sliders.sample_column
         self.sliders.follow(self._theme)
 
     def _focus_new_step(self) -> None:

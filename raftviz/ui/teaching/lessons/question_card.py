@@ -1,7 +1,7 @@
 """The card with a question: the possible answers, and the correct answer."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.answers import answer_words, order_name
@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.pointing import lettered_choices, targets_of
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.running.step_progress import Answer, Poll
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.slides.class_vote import wrong_vote, wrong_vote_text
 from raftviz.ui.base.session.controller import SessionController
@@ -31,7 +31,6 @@ from raftviz.ui.teaching.lessons.cards import (
     sentence_label,
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.page_zoom import keep_small
 from raftviz.ui.teaching.lessons.point_answers import (
     PointResult,
     are_all_drawn,
@@ -47,6 +46,7 @@ TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
 _WATCH = "Watch the simulation. The correct answer will appear here."
 ONLY_A_GUESS = "You could not know this, so your guess is no mistake."
+SEVERAL_HANDS = "Raise your hand for each right answer."
 TRY_AGAIN = "Try another answer."
 STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
 WITHOUT_CHANGE = "This is the result without your change:"
@@ -80,6 +80,17 @@ def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
     return lessons.progress.store.student or stand_in
 
 
+def add_slide_question(
+    card: QuestionCard, question: Question, lessons: LessonController, theme: Theme
+) -> None:
+    """Begin the card of a slide with the text of its question."""
+    linked = question.linked_text if question.paper_text is None else ""
+    label = sentence_label(linked or on_paper(question), lessons, theme)
+    label.setContentsMargins(10, 0, 0, 0)
+    card.column.setContentsMargins(4, 8, 12, 2)
+    card.add(label)
+
+
 class PredictCard(QuestionCard):
     """Shows a question, the student's answer and the correct answer.
 
@@ -99,6 +110,8 @@ class PredictCard(QuestionCard):
         slide_text = lessons.audience.slide_text
         super().__init__("" if slide_text else _title(question, lessons))
         self._slide_text = slide_text
+        self.remarks: list[QWidget] = []
+        """On a slide, the facts and the explanation. They stand with its text, so that the card keeps its size."""
         self._lessons, self._theme, self._question = lessons, theme, question
         self._add_question(question, is_answered=at in run.current.answers)
         step, self._is_test = run.current, run.lesson.is_test
@@ -118,38 +131,52 @@ class PredictCard(QuestionCard):
         self.poll: PollForm | None = None
         self.result: PollResult | None = None
         of_class = lessons.audience.polling if answer is None else answer.poll is not None
-        answers = _choices(question, run, lessons, of_class=of_class) or _numbers(answer)
-        self._answers, is_code = answers, question.about_bug == "code"
-        is_slide_code = is_code and lessons.audience.sees_slide
-        if answer is not None and answer.poll is not None:
-            truth = answer.correct.value if answer.has_verdict else None
-            right = [value for value in answers if question.is_part_of(value, truth)]
-            self.result = PollResult(answers, answer.poll, theme, right, is_code=is_slide_code)
-            self.marked.append(self.result)
-            self.add(self.result)
-        elif of_class and answers and not lessons.audience.votes_elsewhere:
-            self.poll = PollForm(answers, lessons, is_code=is_slide_code)
-            self.poll.setEnabled(self._is_open)
-            self.add(self.poll)
-        elif targets_of(question, run.lesson.servers):
+        self._answers = _choices(question, run, lessons, of_class=of_class) or _numbers(answer)
+        is_counted = of_class and (answer is not None or not lessons.audience.votes_elsewhere)
+        has_rows = bool(self._answers and (is_counted or (slide_text and lessons.audience.polling)))
+        if has_rows:
+            self._add_rows()
+        if targets_of(question, run.lesson.servers) and not is_counted:
             self._use_stage(at, run, stage)
-        else:
-            self._add_answers(is_code=is_code)
-        if is_slide_code:  # Code needs every pixel of a narrow panel.
-            self.column.setContentsMargins(6, 8, 6, 8)
-            self.column.setSpacing(5)
+        elif not has_rows:
+            self._add_answers(is_code=question.about_bug == "code")
         self._add_verdict()
         self.way_back = self._add_way_back()
         self.again = self._add_again_button(run)
+
+    def _add_rows(self) -> None:
+        """Show the answers to a class: with fields for its votes, or with their result."""
+        question, answer, answers = self._question, self._answer, self._answers
+        on_slide = self._slide_text is not None
+        is_code = on_slide and question.about_bug == "code"
+        if answer is None and not self._lessons.audience.votes_elsewhere:
+            self.poll = PollForm(answers, self._lessons, is_code=is_code, on_slide=on_slide)
+            self.poll.setEnabled(self._is_open)
+            self.add(self.poll)
+            return
+        truth = answer.correct.value if answer and answer.has_verdict else None
+        right = [value for value in answers if question.is_part_of(value, truth)]
+        poll = answer.poll if answer and answer.poll else Poll(())
+        self.result = PollResult(
+            answers, poll, self._theme, right, is_code=is_code, on_slide=on_slide
+        )
+        self.marked.append(self.result)
+        self.add(self.result)
+
+    def _remark(self, widget: QWidget) -> None:
+        if self._slide_text is None:
+            self.add(widget)
+        else:
+            widget.setParent(self)
+            self.remarks.append(widget)
 
     def _add_question(self, question: Question, *, is_answered: bool) -> None:
         explains = self._slide_text is None or self._slide_text.explains
         if question.facts and explains and not is_answered:
             facts = question.facts if self._slide_text is None else question.brief_facts
-            self.add(text_label(" ".join(facts)))
+            self._remark(text_label(" ".join(facts)))
         if self._slide_text is not None:
-            linked = question.linked_text if question.paper_text is None else ""
-            self.add(sentence_label(linked or on_paper(question), self._lessons, self._theme))
+            add_slide_question(self, question, self._lessons, self._theme)
             return
         self.remove_box()
         scale = READING_SCALE if is_answered else TASK_SCALE
@@ -161,10 +188,8 @@ class PredictCard(QuestionCard):
         text = self._verdict()
         self.verdict = explanation_label(text, self._lessons, self._theme, tone="muted" * is_muted)
         self._add_judgement()
-        self.add(self.verdict)
+        self._remark(self.verdict)
         self.verdict.setHidden(not text)
-        if self.poll is not None and self._slide_text is not None:
-            keep_small(self.verdict)
 
     def _add_judgement(self) -> None:
         """Say in color whether the student's own answer is right, however it was given."""
@@ -209,7 +234,7 @@ class PredictCard(QuestionCard):
 
     def _ask(self, form: AnswerForm) -> None:
         self.form = form
-        self.add(form)
+        (self._remark if self.result else self.add)(form)
         if self._lessons.audience.votes_elsewhere:
             form.hide_button_until_marked()
 
@@ -217,14 +242,16 @@ class PredictCard(QuestionCard):
         """Let the stage take the answer, or show the result if the step has not continued with other work."""
         answer, step = self._answer, run.current
         if self._is_open:
-            self._ask(self._point_form(run, stage))
+            form = self._point_form(run, stage)
+            if self.result is None or isinstance(form, PictureForm):  # One list is enough.
+                self._ask(form)
         elif answer is not None:
             result = PointResult(answer, run)
             self.marked.append(result)
-            self.add(result)
+            self._remark(result)
             if answer.has_verdict and answer.correct.value is not None:
                 result.add_differences(answer.correct.value)
-                if self._slide_text is not None:
+                if self._slide_text is not None and self.result is None:
                     result.add_correct_answer(answer.correct.value)
                 if at == max(step.answers) and not (step.question or step.current_tasks):
                     result.show_on_stage(stage)
@@ -303,13 +330,12 @@ class PredictCard(QuestionCard):
             if question.is_simulated and not question.facts
             else ""
         )
+        if self._lessons.audience.votes_elsewhere or (self.poll and self._slide_text):
+            if (run := self._lessons.run) and run.progress.poll.first:
+                return "Convince your neighbor. Then vote again."
+            return SEVERAL_HANDS if question.kind == "several" else ""
         if self.poll is not None:
-            return self.poll.task if self._slide_text else f"{self.poll.task}{then}"
-        if self._lessons.audience.votes_elsewhere:
-            run = self._lessons.run
-            again = "Convince your neighbor. Then vote again."
-            yours = "each right answer" if question.kind == "several" else "your answer"
-            return again if run and run.progress.poll.first else f"Raise your hand for {yours}."
+            return f"{self.poll.task}{then}"
         return "You can answer again for practice." if self.note else ""
 
     def _verdict(self) -> str:
@@ -337,14 +363,14 @@ class PredictCard(QuestionCard):
         if is_marked and self._slide_text and not self._slide_text.explains:
             return self._why_wrong(answer)
         correct = "" if is_marked else f"Correct answer: {answer_words(question, truth)}."
-        if answer.poll is not None and question.kind != "several":
+        if answer.poll is not None and question.kind != "several" and not is_marked:
             place = [*self._answers].index(truth) if truth in self._answers else None
             correct = f"{answer.poll.words(place)} {correct}"
         elif answer.is_right and answer.is_own:
             correct = ""
         elif answer.is_own and _is_guess(question, self._lessons):
             correct = ONLY_A_GUESS
-        elif question.about_bug:
+        elif question.about_bug and not is_marked:
             correct = "The answer with the check mark is correct."
         explanation = f"{correct} {question.because}".strip()
         return "\n\n".join(filter(None, (self._why_wrong(answer), explanation)))

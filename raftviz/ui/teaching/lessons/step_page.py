@@ -1,18 +1,21 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLabel, QWidget
+from shiboken6 import delete
 
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.slides.slide_text import SlideText
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import is_due
 from raftviz.ui.teaching.lessons.homework_step import first_tries
-from raftviz.ui.teaching.lessons.page_zoom import PageZoom, keep_numbers_with_words
+from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import NewProofCard
 from raftviz.ui.teaching.lessons.scrolling import (
@@ -21,12 +24,13 @@ from raftviz.ui.teaching.lessons.scrolling import (
     scroll_past,
     scroll_to_question,
 )
-from raftviz.ui.teaching.lessons.step_widgets import StepWidgets
+from raftviz.ui.teaching.lessons.slide_column import ColumnSizes, SlideColumn, shared_sizes
+from raftviz.ui.teaching.lessons.step_widgets import EVENT_LABEL, StepWidgets
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
-_SLIDE_SCALE = 1.6
-"""The largest size of the text beside the picture of a slide, at 1280×720 pixels."""
+_SLIDE_SCALE, _ALONE_SCALE = 1.85, 3.2
+"""The largest size of a slide's text beside the picture and without a picture, at 1280×720 pixels."""
 _WITHOUT_STAGE = 1.5
 """Without a cluster, the text is larger by this factor."""
 
@@ -41,11 +45,14 @@ class StepPage(StepArea):
         self.shown: tuple[object, ...] = ()
         """The state for which the widgets were created."""
         self._zoom: PageZoom | None = None
+        self._sizes: tuple[object, ColumnSizes] | None = None
+        """The sizes that the stops of a slide share, after the values on which they depend."""
         self._counts = (0, 0)
         """How many hints are visible, and how many boxes with tasks or questions are finished."""
         self.setAccessibleName("Current step")
         self.resized.connect(self._enlarge)
         lessons.audience.poll_wanted.connect(self._focus_poll)
+        lessons.audience.event_told.connect(self._tell_event)
         session.state_changed.connect(self._show_time)
         session.time_advanced.connect(self._show_time)
 
@@ -56,8 +63,10 @@ class StepPage(StepArea):
     def show_without_lesson(self) -> None:
         """Forget the step. If a slide is open, show its sentence."""
         self.shown = ()
-        text = self._lessons.audience.slide_text
-        self._fill_page([text_label(text.sentence)] if text else [])
+        if text := self._lessons.audience.slide_text:
+            self._show_slide(None, text)
+        else:
+            self._fill_page([])
 
     def show_step(self, run: LessonRun) -> None:
         """If the current step has changed, replace the widgets that show the step."""
@@ -66,9 +75,12 @@ class StepPage(StepArea):
             return
         same_step = bool(self.shown) and self.shown[0] == state[0]
         self.shown = state
+        if text:
+            self._show_slide(run, text)
+            return
         at = self.verticalScrollBar().value()
         create = self.widgets.for_closing if self._lessons.is_closing else self.widgets.for_step
-        widgets = self.widgets.for_slide(run, text) if text else create(run)
+        widgets = create(run)
         page = self._fill_page(widgets)
         if same_step:
             page.adjustSize()
@@ -123,14 +135,9 @@ class StepPage(StepArea):
         )
 
     def _fill_page(self, widgets: list[QWidget]) -> QWidget:
-        """Show a new page with these widgets. On a slide, they are at half its height."""
+        """Show a new page with these widgets."""
         page, audience = QWidget(), self._lessons.audience
-        # Sliders must keep their place while the result below them changes its height.
-        has_sliders = self._lessons.run is not None and self._lessons.run.current.story is not None
-        above = [None] if audience.slide_text and not has_sliders else []
-        column_layout(page, *above, *widgets, None, margins=(0, 2, 8, 0), spacing=12)
-        if audience.slide_text:
-            keep_numbers_with_words(page)
+        column_layout(page, *widgets, None, margins=(0, 2, 8, 0), spacing=12)
         self._zoom = None
         self.show_page(page)
         if audience.is_enlarged:
@@ -138,16 +145,50 @@ class StepPage(StepArea):
             self._enlarge()
         return page
 
+    def _show_slide(self, run: LessonRun | None, text: SlideText) -> None:
+        self._zoom = None
+        self.show_page(self.widgets.for_slide(run, text))
+        if not self._tell_event():
+            self._enlarge()
+
+    def _tell_event(self) -> bool:
+        """Show the sentence about the last event. Return False if the page has another text."""
+        page = self.widget()
+        if (label := page.findChild(QLabel, EVENT_LABEL) if page else None) is None:
+            return False
+        sentence, is_violation = self._lessons.audience.event_sentence
+        label.setText(unbroken(sentence))
+        set_style_property(label, "tone", "broken" if is_violation else "")
+        self._enlarge()
+        return True
+
     def _enlarge(self) -> None:
         """Enlarge the text for a projector. A slide fits without scrolling."""
-        run, audience = self._lessons.run, self._lessons.audience
-        if self._zoom is None:
-            return
+        run, audience, page = self._lessons.run, self._lessons.audience, self.widget()
         scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
-        if audience.slide_text is None:
+        if isinstance(page, SlideColumn) and audience.slide_text:
+            is_alone = scale > 1 or audience.slide_text.hides_picture
+            largest = (_ALONE_SCALE if is_alone else _SLIDE_SCALE) * audience.slide_zoom
+            page.arrange(self.size(), self._slide_sizes(audience.slide_text, largest))
+        elif self._zoom is not None:
             self._zoom.set_scale(scale * _PROJECTOR_SCALE)
-        else:
-            self._zoom.fit(self.size(), scale * _SLIDE_SCALE * audience.slide_zoom)
+
+    def _slide_sizes(self, text: SlideText, largest: float) -> ColumnSizes:
+        """Measure the columns of all stops, unless their sizes are known."""
+        run = self._lessons.run
+        step = run.current.step.line if run else None
+        key = text.frame, step, text.hides_picture, self.size(), self.font(), largest
+        if self._sizes is None or self._sizes[0] != key:
+            others = text.frame.texts if text.frame else ()
+            alike = [other for other in others if other.hides_picture == text.hides_picture]
+            samples = [self.widgets.slide_sample(run, other) for other in alike or [text]]
+            for sample in samples:
+                sample.setParent(self)
+                sample.ensurePolished()
+            self._sizes = key, shared_sizes(samples, self.size(), largest)
+            for sample in samples:
+                delete(sample)
+        return self._sizes[1]
 
     def _show_time(self) -> None:
         for card in self.findChildren(cards.TaskCard):

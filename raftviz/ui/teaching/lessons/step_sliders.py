@@ -86,6 +86,12 @@ class StepSliders(Overlay):
         self.column = StorySliders(self.controller)
         return self.column
 
+    def sample_column(self) -> QWidget:
+        """Return sliders to measure. They have a spare line, because other positions have other results."""
+        column = StorySliders(self.controller)
+        column.headline.setText(f"{column.headline.text()}\n")
+        return column
+
     def follow(self, theme: Theme) -> None:
         """Show the positions that the step's progress has, for example after *Show me* or at a slide's stop."""
         audience, controller, self._theme = self._lessons.audience, self.controller, theme

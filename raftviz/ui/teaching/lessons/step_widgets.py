@@ -20,10 +20,12 @@ from raftviz.teaching.lessons.blocks import (
     Task,
     WritingTask,
 )
+from raftviz.teaching.lessons.pointing import lettered_choices
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.teaching.lessons.slides.slide_text import SlideText
 from raftviz.teaching.lessons.step_needs import suspect_rules
@@ -38,11 +40,19 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
+from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
+from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 
 RETURNED = "The cluster was reset for this part, so it can differ from how you left it."
+
+EVENT_LABEL = "last-event"
+"""The name of the label in which a slide shows the sentence about the last event."""
+
+_USUAL_EVENT = "S1 has received the votes of a majority, and becomes the leader of term 2. It sends heartbeats."
+"""A slide reserves the room of this text for the sentence about an event."""
 
 
 class StepWidgets:
@@ -55,6 +65,8 @@ class StepWidgets:
         """The card with the latest hint, or None."""
         self.new_sliders: Callable[[], QWidget] = QWidget
         """Creates the sliders of the current step."""
+        self.sample_sliders: Callable[[], QWidget] = QWidget
+        """Creates sliders that are only measured."""
 
     @property
     def task_note(self) -> str:
@@ -65,23 +77,63 @@ class StepWidgets:
         """Return the size of the author's words. A projector enlarges the whole page instead."""
         return READING_SCALE if self._lessons.audience.is_enlarged else scale
 
-    def for_slide(self, run: LessonRun, text: SlideText) -> list[QWidget]:
-        """Return the text of a slide's stop, before its open question or after its answer."""
+    def for_slide(self, run: LessonRun | None, text: SlideText) -> SlideColumn:
+        """Return the text of a slide's stop, with its question or its sliders."""
         self.hint = None
+        texts = self._slide_texts(run, text)
+        step, at = run.current if run else None, text.question
+        if text.tells_events and not (step and (step.story or step.question)):
+            texts.append(label := text_label())
+            label.setObjectName(EVENT_LABEL)
+        if run is None or step is None:
+            return SlideColumn(texts)
+        sliders = [self.new_sliders()] if step.story and step.question is None else []
+        # The lesson reaches another stop before its text does.
+        if at is None or not (at in step.answers or (step.question and at == step.block_index)):
+            return SlideColumn(texts, sliders, has_sliders=bool(sliders))
+        card = next(self._cards(step.step.blocks[at], at, run))
+        remarks = card.remarks if isinstance(card, PredictCard) else []
+        # After an answer, the lesson's texts continue its explanation.
+        texts = [*remarks, *texts] if text.blocks and at in step.answers else [*texts, *remarks]
+        return SlideColumn([*texts, *sliders], [card])
+
+    def slide_sample(self, run: LessonRun | None, text: SlideText) -> SlideColumn:
+        """Return a column without controls that is as large as the column of another stop."""
+        texts, step, question = self._slide_texts(run, text), text.step, text.asked
+        if text.tells_events and not (step and step.story):
+            texts.append(text_label(_USUAL_EVENT))
+        if run is None or step is None:
+            return SlideColumn(texts)
+        sliders = (
+            [self.sample_sliders()]
+            if run.current.story and step.story and step.question is None
+            else []
+        )
+        if question is None:
+            return SlideColumn(texts, sliders, has_sliders=bool(sliders))
+        is_open = step.question is not None
+        remark = " ".join(question.brief_facts) if is_open else question.because
+        if text.explains and remark:
+            texts.append(cards.explanation_label(remark, self._lessons, self.theme))
+        if is_open and question.kind == "several":
+            texts.append(text_label(SEVERAL_HANDS))
+        card, answers = cards.QuestionCard(""), lettered_choices(question, run.lesson.servers)
+        add_slide_question(card, question, self._lessons, self.theme)
+        card.add(
+            PollResult(answers, Poll(()), self.theme, (), is_code=text.hides_picture, on_slide=True)
+        )
+        return SlideColumn([*texts, *sliders], [card])
+
+    def _slide_texts(self, run: LessonRun | None, text: SlideText) -> list[QWidget]:
         texts: list[QWidget] = [text_label(text.sentence)] if text.sentence else []
+        if run is None:
+            return texts
         for block in text.blocks:
             if isinstance(block, Prose):
                 texts.append(self._prose(block.text, run, scale=1.0))
             else:
                 texts += self._cards(block, 0, run)
-        step, at = run.current, text.question
-        if step.story and step.question is None:
-            texts.append(self.new_sliders())
-        # The lesson reaches another stop before its text does.
-        if at is None or not (at in step.answers or (step.question and at == step.block_index)):
-            return texts
-        card = next(self._cards(step.step.blocks[at], at, run))
-        return [card, *texts] if at in step.answers else [*texts, card]
+        return texts
 
     def _block_widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets for the blocks of the current step.

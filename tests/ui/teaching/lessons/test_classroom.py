@@ -93,7 +93,7 @@ class TestAPoll:
         assert "17 of 25 students" in words(person)
         result = card(person).result
         assert result is not None
-        assert [row.startswith("✓") for row in result.rows] == [at == right for at in range(3)]
+        assert [row.is_right for row in result.rows] == [at == right for at in range(3)]
 
     def test_it_can_be_had_in_the_window_too_and_be_left_again(self, person: Person) -> None:
         to_the_question(person)

@@ -192,7 +192,7 @@ def test_a_poll_marks_each_right_object(person: Person) -> None:
     person.window.lessons.audience.set_polling(polling=True)
     assert len(card(person).poll.hands) == 6
     person.window.lessons.steps.answer(1, Poll((9, 2, 8, 1, 0, 0)))
-    assert ["✓" in row for row in card(person).result.rows] == [True] * 3 + [False] * 3
+    assert [row.is_right for row in card(person).result.rows] == [True] * 3 + [False] * 3
 
 
 @pytest.mark.usefixtures("qapp")

@@ -16,6 +16,8 @@ class Audience(QObject):
     changed = Signal()
     """Emitted when a setting has changed, or when a second vote begins."""
     slide_text_changed = Signal()
+    event_told = Signal()
+    """Emitted when ``event_sentence`` has changed."""
     poll_wanted = Signal()
     """Emitted when the teacher wants to type the numbers of a poll."""
 
@@ -31,6 +33,8 @@ class Audience(QObject):
         """While a slide is presented, the only part of the step that the panel shows."""
         self.slide_zoom = 1.0
         """How much larger the projector's picture is than 1280×720 pixels."""
+        self.event_sentence = "", False
+        """On a slide, the sentence about the last event, and whether it reports a violation."""
 
     @property
     def sees_slide(self) -> bool:
@@ -42,6 +46,12 @@ class Audience(QObject):
         if (text, zoom) != (self.slide_text, self.slide_zoom):
             self.slide_text, self.slide_zoom = text, zoom
             self.slide_text_changed.emit()
+
+    def tell_event(self, sentence: str, *, is_violation: bool) -> None:
+        """Set what a slide says at a stop without a text of its own."""
+        if (sentence, is_violation) != self.event_sentence:
+            self.event_sentence = sentence, is_violation
+            self.event_told.emit()
 
     def set_polling(self, *, polling: bool, enlarged: bool | None = None) -> None:
         """Set whether a whole class answers the questions in a poll, instead of one student.

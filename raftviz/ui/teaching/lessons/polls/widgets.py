@@ -2,32 +2,41 @@
 
 from collections.abc import Collection, Mapping
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QWidget
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtWidgets import QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Poll
-from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.buttons import option_button
+from raftviz.ui.base.widgets.buttons import link_button, option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_small
+from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.lessons.polls.vote_keys import VoteKeys
 
-_SHORT_ANSWER = 8
+_ROW_GAP = 4
+_FIRST, _SECOND = "First vote", "Second vote"
 
 
 class PollForm(QWidget):
     """A form in which a teacher enters how many students chose each answer to the current question.
 
     The lesson stores each number at once, so that no number is lost.
+    On a slide, the class sees only the answers until the teacher types a number.
     """
 
     def __init__(
-        self, answers: Mapping[float, str], lessons: LessonController, *, is_code: bool = False
+        self,
+        answers: Mapping[float, str],
+        lessons: LessonController,
+        *,
+        is_code: bool = False,
+        on_slide: bool = False,
     ) -> None:
         super().__init__()
         run = lessons.run
@@ -39,7 +48,8 @@ class PollForm(QWidget):
             else "Enter how many students chose each answer."
         )
         """A sentence that tells the teacher what to do."""
-        grid = _grid(self, 1)
+        column = column_layout(self, margins=0, spacing=_ROW_GAP)
+        self._on_slide, self._is_first = on_slide, first is None
         self.hands: list[NumberInput] = []
 
         def store() -> Poll:
@@ -52,51 +62,76 @@ class PollForm(QWidget):
             lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
 
         for row, answer in enumerate(answers.values()):
-            words = _answer_label(answer, is_code=is_code)
             hands = DigitsInput(MOST_HANDS)
             hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
             hands.setAccessibleName(f"Number of students for: {answer}")
-            words.setBuddy(hands)
+            hands.setProperty("hands", "true")
+            if on_slide and not hands.value():
+                hands.clear()
             hands.textChanged.connect(store)
-            grid.addWidget(words, row, 0)
-            if first is not None:
-                before = text_label(f"first vote: {first.hands[row]}", tone="muted", wraps=False)
-                keep_small(before)
-                grid.addWidget(before, row, 1)
-            grid.addWidget(hands, row, 2)
+            hands.textChanged.connect(self._show_controls)
+            before = [_count_label(first, row, answer, _FIRST)] if first else []
+            answer_row = AnswerRow(answer, [*before, hands], is_code=is_code)
+            answer_row.words.setBuddy(hands)
+            column.addWidget(answer_row)
             self.hands.append(hands)
         # If the form is built again in the middle of a vote, the next number must not replace the first one.
         typed = max((row + 1 for row, hands in enumerate(self.hands) if hands.value()), default=0)
         self.setFocusProxy(self.hands[typed % len(self.hands)])
         text = "Show what happens" if run.lesson.has_cluster else "Show the answer"
-        self.done = option_button(text, submit)
-        self.again = option_button("Vote again", lambda: lessons.audience.vote_again(run, store()))
+        button = link_button if on_slide else option_button
+        self.done: QPushButton = button(text, submit)
+        self.again: QPushButton = button(
+            "Vote again", lambda: lessons.audience.vote_again(run, store())
+        )
         self.again.setToolTip(
             "Keep these numbers, and let the students vote a second time after a discussion."
         )
-        self.again.setHidden(first is not None)
-        arrange = row_layout if is_code else column_layout
-        grid.addLayout(
-            arrange(None, self.done, self.again, margins=0, spacing=6), len(answers), 0, 1, 3
-        )
+        if on_slide:
+            column.addWidget(_Footer(self.again, self.done))
+        else:
+            column.addLayout(column_layout(None, self.done, self.again, margins=0, spacing=6))
         keep_small(self.done, self.again)
+        self._show_controls()
         VoteKeys(self, self.hands, self.done)
 
+    def _show_controls(self) -> None:
+        is_quiet = self._on_slide and not any(hands.text() for hands in self.hands)
+        self.done.setHidden(is_quiet)
+        self.again.setHidden(is_quiet or not self._is_first)
+        for hands in self.hands:
+            set_style_property(hands, "quiet", is_quiet)
 
-def _answer_label(text: str, *, is_code: bool, tone: str = "") -> QLabel:
-    """Return the label of an answer. Code has the whole width of a slide, and keeps its lines."""
-    label = text_label(text, tone=tone, wraps=not is_code)
-    if is_code:
-        label.setFont(mono_font(CODE_POINTS))
-    return label
+
+class _Footer(QWidget):
+    """The line below the answers of a slide. It has the same height with and without its contents."""
+
+    def __init__(self, *parts: QWidget) -> None:
+        super().__init__()
+        row_layout(self, None, *parts, margins=0, spacing=8)
+        for part in parts:
+            part.setStyleSheet("padding-top: 0; padding-bottom: 0")
+        keep_small(self, *parts)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        return QSize(0, self.fontMetrics().height() + 2)
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return self.sizeHint()
 
 
-def _grid(widget: QWidget, stretch: int) -> QGridLayout:
-    """Give a widget a layout whose first column contains the answers."""
-    grid = QGridLayout(widget)
-    grid.setContentsMargins(0, 0, 0, 0)
-    grid.setColumnStretch(0, stretch)
-    return grid
+def _count_label(vote: Poll, row: int, answer: str, title: str) -> QLabel:
+    """Return the number of hands for an answer. If the class has not voted, the label is empty."""
+    count = text_label(tone="muted" if title == _FIRST else "", wraps=False)
+    count.setAlignment(Qt.AlignmentFlag.AlignCenter)
+    if any(vote.hands):
+        count.setText(str(vote.hands[row]))
+        students = f"{counted(vote.hands[row], 'student')} for: {answer}"
+        count.setAccessibleName(f"{title}: {students}" if title else students)
+    return count
 
 
 class PollResult(QWidget):
@@ -113,49 +148,22 @@ class PollResult(QWidget):
         right: Collection[float],
         *,
         is_code: bool = False,
+        on_slide: bool = False,
     ) -> None:
         super().__init__()
-        # A long answer gets a line of its own, above its bars.
-        is_long = any(len(answer) > _SHORT_ANSWER for answer in answers.values())
-        grid = _grid(self, 0 if is_long else 1)
-        grid.setVerticalSpacing(2)
-        grid.setHorizontalSpacing(12)
-        votes = (
-            {"": poll} if poll.first is None else {"First vote": poll.first, "Second vote": poll}
-        )
-        for column, title in enumerate(votes):
-            grid.setColumnStretch(1 + 2 * column, 2)
-            if title:
-                grid.addWidget(text_label(title, tone="muted"), 0, 1 + 2 * column, 1, 2)
-        self.rows: list[str] = []
-        for row, (value, answer) in enumerate(answers.items()):
-            is_right = value in right
-            self.rows.append(f"✓  {answer}".replace("\n", "\n   ") if is_right else answer)
-            words = _answer_label(
-                self.rows[row], is_code=is_code, tone="strong" if is_right else ""
+        column = column_layout(self, margins=0, spacing=_ROW_GAP)
+        votes = {"": poll} if poll.first is None else {_FIRST: poll.first, _SECOND: poll}
+        self.rows: list[AnswerRow] = []
+        for at, (value, answer) in enumerate(answers.items()):
+            counts = [_count_label(vote, at, answer, title) for title, vote in votes.items()]
+            shares = [vote.share(at) for vote in votes.values() if any(vote.hands)]
+            row, is_right = AnswerRow(answer, counts, is_code=is_code), value in right
+            row.show_result(theme, shares or [float(is_right)], is_right=is_right)
+            self.rows.append(row)
+            column.addWidget(row)
+        if poll.first is not None:
+            column.addWidget(
+                _Footer(text_label("first and second vote", tone="muted", wraps=False))
             )
-            line = 2 * row + 1 + is_long
-            grid.addWidget(words, 2 * row + 1, 0, 1, -1 if is_long else 1)
-            for column, (title, vote) in enumerate(votes.items()):
-                bar = _bar(theme, vote.share(row), right=is_right)
-                grid.addWidget(bar, line, 1 + 2 * column)
-                count = QLabel(str(vote.hands[row]))
-                count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-                students = f"{counted(vote.hands[row], 'student')} for: {answer}"
-                count.setAccessibleName(f"{title}: {students}" if title else students)
-                grid.addWidget(count, line, 2 + 2 * column)
-
-
-def _bar(theme: Theme, share: float, *, right: bool) -> QProgressBar:
-    """Return a bar whose length shows how many students chose an answer."""
-    bar = QProgressBar()
-    bar.setRange(0, 1000)
-    bar.setValue(round(1000 * share))
-    bar.setTextVisible(False)
-    bar.setFixedHeight(bar.fontMetrics().height() - 4)
-    rounded = "border: none; border-radius: 4px"
-    bar.setStyleSheet(
-        f"QProgressBar {{ background: {theme.edge}; {rounded} }}"
-        f"QProgressBar::chunk {{ background: {theme.good if right else theme.muted}; {rounded} }}"
-    )
-    return bar
+        elif on_slide:
+            column.addWidget(_Footer())

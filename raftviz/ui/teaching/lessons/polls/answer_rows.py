@@ -1,0 +1,88 @@
+"""The answers on which a class votes. They have the same places before, during and after the vote."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QEvent, QRectF, Qt
+from PySide6.QtGui import QColor, QPainter, QPaintEvent, QPalette, QPen
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import CODE_POINTS, changed_font, mono_font
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.teaching.lessons.cards import mark_icon
+
+_RADIUS, _FIELD_PADDING = 8, 14
+_NUMBER_SCALE = 0.8
+_BAR_OPACITY = 0.25
+
+
+class AnswerRow(QWidget):
+    """An answer with a number for each vote. The votes fill the row like bars."""
+
+    def __init__(self, text: str, numbers: Sequence[QWidget], *, is_code: bool) -> None:
+        super().__init__()
+        self._numbers = numbers
+        self._shares: Sequence[float] = ()
+        self._theme: Theme | None = None
+        self.is_right = False
+        # Code has the whole width of a slide, and keeps its lines.
+        self.words = text_label(text, wraps=not is_code)
+        if is_code:
+            self.words.setFont(mono_font(CODE_POINTS))
+        for number in numbers:
+            number.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Ignored)
+        self._row = row_layout(self, (self.words, 1), *numbers, margins=0, spacing=0)
+        self._fit()
+
+    def show_result(self, theme: Theme, shares: Sequence[float], *, is_right: bool) -> None:
+        """Show which fraction of the class chose this answer in each vote, and whether it is correct."""
+        self._theme, self._shares, self.is_right = theme, shares, is_right
+        if is_right:
+            self.words.setAccessibleName(f"{self.words.text()}, right")
+
+    @property
+    def _mark_size(self) -> int:
+        return round(0.6 * self.fontMetrics().height())
+
+    def _fit(self) -> None:
+        self._row.setContentsMargins(self._mark_size + 4, 4, 4, 4)
+        for number in self._numbers:
+            number.setFont(changed_font(self.font(), _NUMBER_SCALE))
+            number.setFixedWidth(number.fontMetrics().horizontalAdvance("000") + _FIELD_PADDING)
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.FontChange:
+            self._fit()
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        theme, mark = self._theme, self._mark_size
+        box = QRectF(self.rect()).adjusted(mark / 2, 1.5, -1.5, -1.5)
+        with QPainter(self) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(
+                self.palette().color(QPalette.ColorGroup.Active, QPalette.ColorRole.Base)
+            )
+            painter.drawRoundedRect(box, _RADIUS, _RADIUS)
+            if theme is None:
+                return
+            color = QColor(theme.good if self.is_right else theme.muted)
+            painter.setBrush(color)
+            painter.setOpacity(_BAR_OPACITY)
+            for at, share in enumerate(self._shares):
+                height = box.height() / len(self._shares)
+                bar = QRectF(box.left(), box.top() + at * height, share * box.width(), height)
+                painter.drawRoundedRect(bar, _RADIUS, _RADIUS)
+            if self.is_right:
+                painter.setOpacity(1)
+                painter.setPen(QPen(color, 3))
+                painter.setBrush(Qt.BrushStyle.NoBrush)
+                painter.drawRoundedRect(box, _RADIUS, _RADIUS)
+                mark_icon(theme, right=True).paint(
+                    painter, 0, (self.height() - mark) // 2, mark, mark
+                )
