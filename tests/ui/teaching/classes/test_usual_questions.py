@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 
 __all__ = ["one_screen", "person"]
 
-FOUR = "Number of servers…", "Four"
+FOUR = "Cluster size…", "Four"
 
 
 def ask(person: Person, *titles: str) -> None:

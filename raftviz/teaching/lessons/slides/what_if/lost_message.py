@@ -118,7 +118,7 @@ class MessageLoss:
             play_move(world, acts.Copy(leader, (follower,)))
         else:
             run_to(world, is_settled)
-        if self._has_repeated(leader, follower):
+        if is_repeated := self._has_repeated(leader, follower):
             self._end_scene(f"{sender} gets no response, and sends {receiver} another request")
         else:
             self._end_scene("the cluster continues")
@@ -130,7 +130,8 @@ class MessageLoss:
             return (
                 f"The next heartbeat has reached {receiver} in time, so {sender} stays the leader."
             )
-        return f"{ONLY_TIME} {receiver} has confirmed the log of {sender} up to entry {last_index}."
+        retry = f"{sender} has tried again, and " if is_repeated else ""
+        return f"{ONLY_TIME} {retry}{receiver} has confirmed entry {last_index}."
 
     def _has_repeated(self, sender: int, receiver: int) -> bool:
         """Return whether a server has sent another one a request since the last scene."""

@@ -99,10 +99,11 @@ def losable_messages(now: Moment, first: int, end: Moment) -> list[SentMessage]:
     it comes from a write that continues ``now``.
     """
 
-    def distance(sent: SentMessage) -> tuple[bool, bool, int]:
+    def distance(sent: SentMessage) -> tuple[int, ...]:
         flight = sent.flight
         is_flying = flight.id in now.state.flights
-        return not is_flying, flight.cause < first, abs(flight.cause - now.count)
+        ahead = flight.cause - now.count
+        return not is_flying, flight.cause < first, ahead >= 0, abs(ahead)
 
     last = min(end.count, now.count + _MOST_EVENTS)
     found = sorted(_sent(end, max(0, now.count - _MOST_EVENTS), last), key=distance)

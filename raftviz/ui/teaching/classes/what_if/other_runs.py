@@ -45,7 +45,7 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
         WhatIfOffer(word, partial(_show_cluster, context, show, servers))
         for servers, word in enumerate(_SIZES, 1)
     ]
-    return WhatIfOffer("Number of servers…", lambda: sizes)
+    return WhatIfOffer("Cluster size…", lambda: sizes)
 
 
 def _position(context: AppContext, show: SlideShow) -> Moment:
@@ -105,7 +105,10 @@ def _lose(context: AppContext, show: SlideShow, sent: SentMessage) -> None:
     loss, secrecy = MessageLoss(sent), _secrecy(context, show)
     if sent.kind.startswith("Heartbeat"):
         secrecy = attrs.evolve(secrecy, details=secrecy.details | {"heartbeats"})
-    run = ContinuationSession(loss.checker, loss.stops, loss.texts, secrecy)
+    now, (first, *later) = _position(context, show), loss.texts
+    if sent.flight.cause < now.count and sent.flight.id not in now.state.flights:
+        first = f"We go back in time. {first}"
+    run = ContinuationSession(loss.checker, loss.stops, [first, *later], secrecy)
     show.detours.tell(
         WhatIfStory(run, loss.opening, loss.outcome), f"What if {sent.words} is lost?"
     )
