@@ -22,8 +22,8 @@ CLAIMS = [
     (2, "replaced", 'leader == S5 and copies("book Bob") == 1 and not received("seat 2")'),
     (3, "committed", 'committed("book Bob") and committed("book Dan")'),
     (3, "refused", "votes(S5) == 2 and not can_win(S5)"),
-    (4, "two seats", 'logs_agree and value(S1, "seat 3") == "Bob"'),
-    (5, "one seat", 'entry(S2, 3).is_repeated and received("seat 2")'),
+    (4, "two seats", 'logs_agree and value(S1, "seat 2") == "Bob"'),
+    (5, "one seat", 'entry(S2, 2).is_repeated and received("seat 1")'),
     (6, "stale", 'received("1") and not linearizable'),
     (7, "waiting", "waiting == 1"),
     (7, "fresh", 'received("2") and S3.last_log_index == 2'),
@@ -85,7 +85,7 @@ def test_only_the_slides_with_a_bug_violate_a_property(live):
 def test_the_right_answers_of_the_five_votes_have_different_letters(votes):
     predictions = [vote.prediction for vote in votes]
     places = [[*asked.question.choices(5)].index(asked.correct) for asked in predictions]
-    assert places == [1, 0, 1, 0, 0]
+    assert places == [1, 1, 1, 0, 0]
 
 
 @pytest.mark.parametrize("index", range(5))
