@@ -144,12 +144,10 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
             )
         case messages.InstallSnapshotRequest():
             return say(
-                "{sender}, the <leader> of <term> {term}, sends a snapshot. "
-                "Its last entry has index {index} and term {last_term}.",
+                "{sender}, the <leader> of <term> {term}, sends a snapshot up to {index:entry}.",
                 sender=sender,
                 term=message.term,
                 index=message.last_included_index,
-                last_term=message.last_included_term,
             )
         case AppendEntriesRequest():
             return _entries_text(
@@ -276,7 +274,10 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
     if decision.read:
         return _read_facts(decision.read, decision.flight.source)
     if decision.name == d.KEEP:
-        return (say("You install the snapshot."),)
+        request = decision.flight.message
+        assert isinstance(request, messages.InstallSnapshotRequest)
+        template = "You install the snapshot, which ends with {index:entry} of <term> {term}."
+        return (say(template, index=request.last_included_index, term=request.last_included_term),)
     is_leader = isinstance(decision.server.role, Leader)
     if decision.name == d.DELETE or (decision.name == d.COMMIT and not is_leader):
         return (say("You accept the request."),)
@@ -290,7 +291,7 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
 def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
     command = due.command
     entry = say(
-        "You now apply the committed {index:entry} ({command}). It is request {serial} of {client}.",
+        "This message lets you apply {index:entry} ({command}). It is request {serial} of {client}.",
         index=due.index,
         command=command_words(command.text),
         serial=command.serial,

@@ -129,6 +129,8 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
             who, what = "the client", f"its response for {command_words(command)}"
             if passenger := passenger_of(command):
                 who, what = for_display(passenger), ticket_words(passenger)
+            elif decision.read and decision.read.pending.command == client.operation.command:
+                what = "the result of its read"
             answered = partial(_is_answered, client.id, client.serial)
             yield ClusterGoal(f"{who} gets {what}", f"{who} waits for {what}", answered)
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():

@@ -68,10 +68,10 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
         )
     command = decision.execution.command.text
     if passenger := for_display(passenger_of(command)):
-        seats = "no seat" if decision.right else "two seats"
+        seats = "one seat too few" if decision.right else "one seat too many"
         return (
-            f"On your server, {passenger} gets {seats} for this booking.",
-            f"{passenger} gets one seat for this booking.",
+            f"On your server, {passenger} has {seats}.",
+            f"{passenger} has one seat for each booking.",
         )
     words, times = command_words(command), "no effect" if decision.right else "its effect twice"
     return f"On your server, the request {words} has {times}.", "The request has its effect once."

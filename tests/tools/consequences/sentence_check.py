@@ -283,6 +283,11 @@ def commit(run, servers, words):
     return all(names(words, run.committed(server)) for server in servers)
 
 
+@says("<server> decides that the cluster consists of <servers>")
+def sets_members(run, server, voters):
+    return {*run.servers[server].log.configuration.voters} == voters
+
+
 @says("<server> (?:takes|installs) a snapshot")
 def has_snapshot(run, server):
     return any(old.log.snapshot_index < new.log.snapshot_index for old, new in run.changes(server))
@@ -432,7 +437,17 @@ def client_waits(run, words):
 @says(f"The client gets its response for <words>{IN_TIME}")
 @says(f"<words> gets (?:his|her|the) ticket{IN_TIME}")
 def client_is_answered(run, words):
-    return bool(read_results(run) if run.decision.read else run.confirmers(words))
+    return bool(run.confirmers(words))
+
+
+@says(f"The client gets the result of its read{IN_TIME}")
+def read_is_answered(run):
+    return bool(read_results(run))
+
+
+@says(f"The client waits for the result of its read{COST}")
+def read_waits(run):
+    return not read_results(run)
 
 
 @says(f"You store entry <number>{IN_TIME}")
@@ -531,9 +546,7 @@ def statements_of(text):
             yield from (f"{subject} {predicate}" for predicate in predicates)
 
 
-VERBS = (
-    "answer|ask|commit|copie|delete|forget|give|install|lose|refuse|send|start|step|take|vote|win"
-)
+VERBS = "answer|ask|commit|copie|decide|delete|forget|give|install|lose|refuse|send|start|step|take|vote|win"
 
 FIXED = {*statements_of(f"{consequence.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
 """The sentences that are the same for every run."""

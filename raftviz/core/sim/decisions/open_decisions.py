@@ -389,8 +389,9 @@ class _Arrival:
             has_older = after.log.term_at(known + 1) != self._term
             case = d.OWN_TERM_ON_TOP if has_older else d.ENOUGH_COPIES
             clause = say(
-                "{stored:entry} was the last entry on a <majority> ({holders}), and it was from "
+                "{stored:entry} was the last entry on a <majority>{of_both} ({holders}), and it was from "
                 "{your} own <term> {term}",
+                of_both=" of the old and of the new voters" * bool(self._members.outgoing),
                 stored=stored,
                 holders=holders(stored),
                 your=YOUR,

@@ -6,7 +6,7 @@ from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.vote_states import votes_of
-from raftviz.core.sim.decisions.decision import READ
+from raftviz.core.sim.decisions.decision import COMMIT, LEAD, READ
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
@@ -96,9 +96,10 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
         earlier = news.get(flight.source, ()) if is_vote else ()
         news[flight.source] = *earlier, *_message_lines(state, flight)
     me, viewpoint = hosts[you].server, state.moment.secrecy.viewpoint
-    if flight and viewpoint and viewpoint.decision == READ:
+    decision = viewpoint.decision if viewpoint else ""
+    if flight and decision == READ:
         news = _read_news(me, flight)
-    if (members := me.log.configuration) and members.outgoing:
+    if decision in (LEAD, COMMIT, READ) and (members := me.log.configuration) and members.outgoing:
         lists = {"old": members.outgoing, "new": members.voters}
         for voter in filter(members.has_vote, hosts):
             kinds = " and ".join(kind for kind in lists if voter in lists[kind])

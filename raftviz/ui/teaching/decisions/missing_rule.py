@@ -37,15 +37,18 @@ _CHANGES = {
     d.UNSAVED: "log_not_persisted",
     d.REPEATED_REQUEST: "no_sessions",
     d.SNAPSHOT_MATCHES: "snapshot_clears_log",
-    d.SNAPSHOT_CONFLICTS: "snapshot_clears_log",
-    d.NEW_REQUEST: "no_sessions",
+    d.SNAPSHOT_CONFLICTS: "",
+    d.NEW_REQUEST: "",
     d.READ_UNCONFIRMED: "read_unconfirmed",
     d.READ_BEHIND: "read_before_own_commit",
     d.JOINT_TOO_FEW_VOTES: "direct_switch",
     d.JOINT_TOO_FEW_COPIES: "direct_switch",
     d.JOINT_ENOUGH_COPIES: "direct_switch",
 }
-"""For each case with an unsafe answer, the alternative of the catalogue that is closest to this answer."""
+"""For each case with an unsafe answer, the alternative of the catalogue that is closest to this answer.
+
+It is empty if the catalogue has only the opposite mistake.
+"""
 
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:

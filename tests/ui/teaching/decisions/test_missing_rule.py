@@ -4,7 +4,12 @@ import pytest
 
 from raftviz.core.explain.decision_text import known_facts
 from raftviz.core.reference.catalogue import CHANGES, place_of, raft_sentence
-from raftviz.core.sim.decisions.decision import COMMIT, OpenDecision
+from raftviz.core.sim.decisions.decision import (
+    COMMIT,
+    NEW_REQUEST,
+    SNAPSHOT_CONFLICTS,
+    OpenDecision,
+)
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.teaching.decisions.missing_rule import change_of
@@ -18,7 +23,8 @@ def test_exactly_the_unsafe_answers_have_a_change_in_the_clause_of_their_rule(ma
     for _, decision in map(make_decision, range(40)):
         for answer in decision.answers:
             change = change_of(decision, answer)
-            assert (change in CHANGES) == decision.is_unsafe(answer)
+            has_change = decision.case not in (NEW_REQUEST, SNAPSHOT_CONFLICTS)
+            assert (change in CHANGES) == (decision.is_unsafe(answer) and has_change)
             assert not change or decision.case.rule in place_of(change)[0].book
 
 
