@@ -5,6 +5,7 @@ since the previous stop. If all texts of a slide are short, they stand below the
 question or a long text, all of them stand beside it, so that the picture keeps its place.
 """
 
+import re
 from collections.abc import Iterator
 from itertools import takewhile
 
@@ -23,6 +24,8 @@ _LONGEST_CAPTION = 200
 
 _LONGEST_IN_COLUMN = 330
 """A question with more characters in its text and its choices needs a wide column."""
+
+_SENTENCE_START = re.compile(r"(?<=[.?!])(?=\s)|(?=\n\n|\n[-*] )")
 
 
 @attrs.frozen
@@ -199,13 +202,19 @@ def _new_blocks(step: StepProgress, before: StepProgress | None) -> Iterator[Blo
         is_passed, text = at < step.block_index, ""
         match block:
             case Prose() | PlayedAction() if is_passed:
-                text = on_paper(block)
+                text = _without_buttons(on_paper(block))
             case Task() if not is_passed and (before is None or at > first):
                 text = on_paper(block)
             case Bugfix() | RunComparison() if is_passed:
                 yield block
         if text:
             yield Prose(block.line, text)
+
+
+def _without_buttons(text: str) -> str:
+    """Omit the sentences that point at a button, because a class has no buttons."""
+    sentences = _SENTENCE_START.split(text)
+    return "".join(sentence for sentence in sentences if "](button:" not in sentence).strip()
 
 
 def _plain_text(blocks: tuple[Block, ...]) -> str:

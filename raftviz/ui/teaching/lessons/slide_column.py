@@ -64,17 +64,19 @@ class SlideColumn(QWidget):
         """Put the parts at their places. A text that the votes have made too long gets smaller."""
         texts, lower = self._part_zooms()
         width, margin = room.width() - _RIGHT_MARGIN, sizes.margin
-        height = room.height() - margin - self._gap
         if self.has_sliders:
             text = texts.fit(QSize(width, sizes.text_height), sizes.scale)
-            lower.fit(QSize(width, height - sizes.text_height), sizes.scale)
+            lower.fit(QSize(width, room.height() - margin - sizes.text_height), sizes.scale)
             self._column.setSpacing(max(0, sizes.text_height - text))
             self._column.setContentsMargins(0, margin, _RIGHT_MARGIN, 0)
             return
+        # If the question has grown, for example by a second vote, it first takes the margins.
+        height = room.height() - self._gap
         least = texts.height_at(scales_from(sizes.scale)[-1], width)
         height -= lower.fit(QSize(width, height - least), sizes.scale)
-        height -= texts.fit(QSize(width, height), sizes.scale)
-        self._column.setContentsMargins(0, max(0, min(margin, height)), _RIGHT_MARGIN, margin)
+        bottom = max(0, min(margin, height - least))
+        height -= bottom + texts.fit(QSize(width, height - bottom), sizes.scale)
+        self._column.setContentsMargins(0, max(0, min(margin, height)), _RIGHT_MARGIN, bottom)
 
 
 def shared_sizes(columns: Sequence[SlideColumn], room: QSize, largest: float) -> ColumnSizes:

@@ -58,6 +58,7 @@ class StepSliders(Overlay):
         column_layout(self, shrinking_area(page), margins=0)
         self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
         self.column: StorySliders | None = None
+        self._samples: dict[tuple[int, ...], StoryController] = {}
         self._chosen = 0
         """The index of the slider that the arrow keys move."""
         self._focused: QWidget | None = None
@@ -86,11 +87,14 @@ class StepSliders(Overlay):
         self.column = StorySliders(self.controller)
         return self.column
 
-    def sample_column(self) -> QWidget:
-        """Return sliders to measure. They have a spare line, because other positions have other results."""
-        column = StorySliders(self.controller)
-        column.headline.setText(f"{column.headline.text()}\n")
-        return column
+    def sample_column(self, positions: tuple[int, ...]) -> QWidget:
+        """Return sliders with the result of other positions, so that a slide can measure them."""
+        if positions not in self._samples:
+            self._samples[positions] = StoryController(
+                self.controller.story, positions or None, self
+            )
+            self._samples[positions].finish()
+        return StorySliders(self._samples[positions])
 
     def follow(self, theme: Theme) -> None:
         """Show the positions that the step's progress has, for example after *Show me* or at a slide's stop."""

@@ -65,8 +65,8 @@ class StepWidgets:
         """The card with the latest hint, or None."""
         self.new_sliders: Callable[[], QWidget] = QWidget
         """Creates the sliders of the current step."""
-        self.sample_sliders: Callable[[], QWidget] = QWidget
-        """Creates sliders that are only measured."""
+        self.sample_sliders: Callable[[tuple[int, ...]], QWidget] = lambda _: QWidget()
+        """Creates the sliders at the given positions, to measure them."""
 
     @property
     def task_note(self) -> str:
@@ -104,11 +104,9 @@ class StepWidgets:
             texts.append(text_label(_USUAL_EVENT))
         if run is None or step is None:
             return SlideColumn(texts)
-        sliders = (
-            [self.sample_sliders()]
-            if run.current.story and step.story and step.question is None
-            else []
-        )
+        # The lesson can reach another step before its text does.
+        has_sliders = step.story and step.story is run.current.story and step.question is None
+        sliders = [self.sample_sliders(step.slider_positions)] if has_sliders else []
         if question is None:
             return SlideColumn(texts, sliders, has_sliders=bool(sliders))
         is_open = step.question is not None

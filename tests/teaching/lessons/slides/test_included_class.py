@@ -112,3 +112,11 @@ def test_the_old_leader_steps_down_after_the_vote_on_its_request(slides):
     vote = next(at for at, slide in enumerate(slides) if slide.lesson.startswith("partitions"))
     old_leader = prepared(slides[vote + 1]).session.moment.state.hosts[1].server
     assert old_leader.current_term == 2
+
+
+def test_the_first_slide_plays_no_election(slides):
+    slide, terms = prepared(slides[0]), set()
+    for stop in slide.stops:
+        slide.restore(stop)
+        terms.add(slide.session.moment.state.hosts[2].server.current_term)
+    assert len(terms) == 1

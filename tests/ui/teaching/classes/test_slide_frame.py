@@ -1,0 +1,101 @@
+"""The picture, the text and the question keep their places through all stops of a slide."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QRect
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QSlider, QWidget
+
+from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
+from raftviz.ui.teaching.lessons.slide_column import SlideColumn
+from tests.ui.teaching.classes.class_votes import DECISION, ask, decide
+from tests.ui.teaching.classes.class_window import next_stop, one_screen, person, projected, type_at
+from tests.ui.user import Person
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
+
+__all__ = ["one_screen", "person"]
+
+LATE_QUESTION = f"""**Three stops**
+
+  ```{{moment}}
+  at: 0 ms
+  ask: second
+  ```
+
+  ```{{session}}
+  raft 1
+  cluster 3 seed=1
+  timeout S1
+  until leader == S1
+  bookmark "first"
+  run 1ms
+  bookmark "second"
+  run 1ms
+  bookmark "third"
+  ```
+
+  ```{{stops}} bookmarks
+  second: A short text.
+  third: {"A long text. " * 12}
+  ```
+
+  ```{{predict}} Who leads?
+  - [x] S1
+  - [ ] S2
+  because: It has the votes of a majority.
+  ```
+"""
+
+
+def shown(person: Person, kind: type[QWidget]) -> list[QWidget]:
+    for _ in range(3):
+        QApplication.processEvents()
+    (column,) = [found for found in person.window.findChildren(SlideColumn) if found.isVisible()]
+    return [widget for widget in column.findChildren(kind) if widget.isVisible()]
+
+
+def box(widget: QWidget) -> QRect:
+    return QRect(widget.mapTo(widget.window(), QPoint()), widget.size())
+
+
+def test_the_picture_and_the_text_keep_their_places_and_sizes(person: Person, tmp_path: Path):
+    ask(person, tmp_path, LATE_QUESTION, presents=True)
+    places = []
+    for _ in range(3):
+        text = shown(person, QLabel)[0]
+        places.append((box(person.window.stage), box(text).topLeft(), text.font().pointSizeF()))
+        next_stop(person)
+    assert places == places[:1] * 3
+
+
+def test_a_stop_without_a_text_tells_its_event_in_the_column(person: Person, tmp_path: Path):
+    ask(person, tmp_path, LATE_QUESTION, presents=True)
+    assert "S1 won" in projected(person)
+    assert not person.window.caption.isVisible()
+
+
+def test_the_answers_keep_their_places_through_the_vote(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION, presents=True)
+    places = [box(row.words) for row in shown(person, AnswerRow)]
+    decide(person, right=120, wrong=7)
+    assert [box(row.words) for row in shown(person, AnswerRow)] == places
+    next_stop(person)
+    assert sorted(row.is_right for row in shown(person, AnswerRow)) == [False, True]
+    assert [box(row.words) for row in shown(person, AnswerRow)] == places
+
+
+def test_a_poll_has_buttons_only_after_a_typed_number(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION, presents=True)
+    assert not shown(person, QPushButton)
+    assert not any(row.words.buddy().text() for row in shown(person, AnswerRow))
+    type_at(person.window.canvas, "0")
+    assert "Vote again" in [button.text() for button in shown(person, QPushButton)]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_a_slider_keeps_its_place_below_texts_of_any_length(person: Person, tmp_path: Path):
+    ask(person, tmp_path, "[Latency](lesson:election-timeouts#a-slow-network)", presents=True)
+    (before,) = map(box, shown(person, QSlider))
+    next_stop(person)
+    assert [*map(box, shown(person, QSlider))] == [before]
