@@ -87,8 +87,8 @@ class TestOnSlides:
         click(person, "what-if")
         choose(person.window, ANOTHER_RULE, SUPPOSITIONS[LONGEST_LOG].capitalize())
         assert what_if_question(LONGEST_LOG) in projected(person)
-        person.wait(25, frames=250)
-        assert show.detours.endings.yours.text == stored_verdict([LONGEST_LOG]).headline
+        person.wait(25, frames=100)
+        assert person.window.controller.caption == stored_verdict([LONGEST_LOG]).headline
         person.press("Esc")
         assert show.stop is stop
 

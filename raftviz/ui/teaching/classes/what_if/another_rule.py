@@ -35,7 +35,7 @@ _LEAST_MOVES = 7
 _ELECTED_US = ms(500)
 """By this time, the cluster with a safe rule has its first leader."""
 
-_DETAILS = USUAL_DETAILS - {"bugs"}
+_SECRECY = Secrecy(details=USUAL_DETAILS - {"bugs"}, withheld=frozenset({"indexes"}))
 """A story needs terms and commits, even if the slide hides them. Its title names the changed rule."""
 
 
@@ -86,17 +86,19 @@ def _short_verdict(verdict: Verdict) -> str:
 
 
 def _story(change: str, verdict: Verdict) -> WhatIfStory:
-    secrecy = Secrecy(details=_DETAILS, staging=Staging(hides_moves=True, is_lesson=True))
+    secrecy = attrs.evolve(_SECRECY, staging=Staging(hides_moves=True, is_lesson=True))
     played = of_changed_rule(change, secrecy, _LEAST_MOVES, names_raft=True)
     if verdict.safety is not Safety.UNSAFE:
         return WhatIfStory(played.run, _OPENING, f"{verdict.headline} {_RAFT_PROGRESSES}")
     answer, (changed, rafts) = verdict.main_answer, played.endings
-    changed = attrs.evolve(changed, title="With this rule", text=answer.headline)
-    return WhatIfStory(played.run, _OPENING, answer.reason, (changed, rafts))
+    # The reason for an extension only repeats the question and the condition of the headline.
+    text = str(capitalized(answer.ending)) if answer.extension else answer.reason
+    changed = attrs.evolve(changed, title="With this rule", text=text)
+    return WhatIfStory(played.run, _OPENING, answer.headline, (changed, rafts))
 
 
 def _cluster_with(change: str) -> Detour:
     session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, variants=(change,)))
-    session.spoilers.of_lesson = lambda: Secrecy(details=_DETAILS)
+    session.spoilers.of_lesson = lambda: _SECRECY
     session.seek(int(session.simulate_until(_ELECTED_US)))
     return Detour(session)
