@@ -14,7 +14,7 @@ import attrs
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
 from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
@@ -152,8 +152,10 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
         return SlideText("", sentence, blocks, step.block_index, explains=not (sentence or blocks))
     answered = [at for at in step.answers if not (before and before.is_revealed(at))]
     if answered:
-        # The teacher has also written the explanation of a question about a moment.
-        explains = not sentence or slide.moment is not None
+        # The explanation of a question about a moment is the teacher's, too, unless raftviz has generated it.
+        question = step.answers[max(answered)].question
+        is_generated = isinstance(question, DecisionQuestion) and not question.own_because
+        explains = not sentence or (slide.moment is not None and not is_generated)
         return SlideText("", sentence, blocks, max(answered), explains)
     caption = sentence or _plain_text(blocks)
     if caption and len(caption) <= _LONGEST_CAPTION and slide.has_cluster:

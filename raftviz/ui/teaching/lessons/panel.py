@@ -384,6 +384,9 @@ class LessonPanel(View):
             self.sliders = StepSliders(self._context, run, story, self)
             self._page.widgets.new_sliders = self.sliders.new_column
             self._page.widgets.sample_sliders = self.sliders.sample_column
+            # The sliders must first show the result, whose length decides its type size.
+            queued = Qt.ConnectionType.QueuedConnection
+            self.sliders.controller.changed.connect(self._page.enlarge, queued)
         self.sliders.follow(self._theme)
 
     def _focus_new_step(self) -> None:

@@ -50,7 +50,7 @@ class StepPage(StepArea):
         self._counts = (0, 0)
         """How many hints are visible, and how many boxes with tasks or questions are finished."""
         self.setAccessibleName("Current step")
-        self.resized.connect(self._enlarge)
+        self.resized.connect(self.enlarge)
         lessons.audience.poll_wanted.connect(self._focus_poll)
         lessons.audience.event_told.connect(self._tell_event)
         session.state_changed.connect(self._show_time)
@@ -142,14 +142,14 @@ class StepPage(StepArea):
         self.show_page(page)
         if audience.is_enlarged:
             self._zoom = PageZoom(page)
-            self._enlarge()
+            self.enlarge()
         return page
 
     def _show_slide(self, run: LessonRun | None, text: SlideText) -> None:
         self._zoom = None
         self.show_page(self.widgets.for_slide(run, text))
         if not self._tell_event():
-            self._enlarge()
+            self.enlarge()
 
     def _tell_event(self) -> bool:
         """Show the sentence about the last event. Return False if the page has another text."""
@@ -159,10 +159,10 @@ class StepPage(StepArea):
         sentence, is_violation = self._lessons.audience.event_sentence
         label.setText(unbroken(sentence))
         set_style_property(label, "tone", "broken" if is_violation else "")
-        self._enlarge()
+        self.enlarge()
         return True
 
-    def _enlarge(self) -> None:
+    def enlarge(self) -> None:
         """Enlarge the text for a projector. A slide fits without scrolling."""
         run, audience, page = self._lessons.run, self._lessons.audience, self.widget()
         scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE

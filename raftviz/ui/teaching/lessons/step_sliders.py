@@ -93,7 +93,6 @@ class StepSliders(Overlay):
             self._samples[positions] = StoryController(
                 self.controller.story, positions or None, self
             )
-            self._samples[positions].finish()
         return StorySliders(self._samples[positions])
 
     def follow(self, theme: Theme) -> None:
