@@ -8,16 +8,16 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.ui.stage.logs.layout import FEW_SERVERS
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.outline import CardsOutline, cards_outline
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import RingOutline, StageState, has_busy_client, outlined
 
-_LEAST_SHARE, _SHARE_BESIDE_GROUPS, _USUAL_SHARE, _MOST_SHARE = 0.36, 0.5, 0.6, 0.7
-"""The parts of the width for the cards. They get the most only if their text would otherwise be small."""
+_SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.6, 0.7), (0.66, 0.76), (0.5, 0.6)
+"""The parts of the width that the cards can get. They get the second one only if their text would be small."""
 
-_SMALL_TEXT = 1 / 27
-"""The text size that the last row of a hall can still read, as a fraction of the stage's height."""
+_LEAST_SHARE = 0.36
 
 _WIDEST_RING = 1.15
 """A ring gains nothing from more width than this multiple of its height."""
@@ -33,14 +33,13 @@ class SlideOutline:
 
     def logs_share(self, width: float, height: float) -> float:
         """Return the part of the stage's width that the cards get."""
-        needs, whole = self.cards.needs, self.cards.whole
-        size = needs.size_in(height, len(whole.rows))
-        is_about_ring = self.ring.groups or not whole.last_index
-        wanted = min(
-            needs.width * size / width, _SHARE_BESIDE_GROUPS if is_about_ring else _USUAL_SHARE
-        )
-        most = _USUAL_SHARE if is_about_ring else _MOST_SHARE
-        legible = min(needs.width * min(size, _SMALL_TEXT * height) / width, most)
+        needs, rows = self.cards.needs, len(self.cards.whole.rows)
+        usual, most = _FEW_SERVERS_SHARES if rows <= FEW_SERVERS else _SHARES
+        if self.ring.groups or not self.cards.whole.last_index:
+            usual, most = _RING_FIRST_SHARES
+        per_size = needs.width_in(most * width, height, rows) / width
+        wanted = min(per_size * needs.size_in(height, rows), usual)
+        legible = min(per_size * needs.legible_size(height, rows), most)
         return max(wanted, legible, 1 - _WIDEST_RING * height / width, _LEAST_SHARE)
 
 
@@ -66,6 +65,7 @@ def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> Ring
         max((tuple(state.cluster.hosts) for state in states), key=len),
         () if has_bystanders else tuple(contacts.items()),
         tuple({client.id for client in clients if client.is_broken and not client.is_passenger}),
+        max((client.statuses[-1] for client in clients), key=len, default=""),
         groups,
         max(("".join(state.setting.bug_words[:1]) for state in states), key=len),
         has_bystanders,

@@ -152,7 +152,9 @@ class Stage(QWidget):
         self.canvas.show_frame(frame)
         self.logs.show_frame(frame)
         hid_cards = before is not None and before.state.moment.secrecy.hides_cards
-        can_change = not self._has_empty_logs or hid_cards != moment.secrecy.hides_cards
+        can_change = (
+            self._slide or not self._has_empty_logs or hid_cards != moment.secrecy.hides_cards
+        )
         if can_change and (before is None or before.state is not frame.state):
             self._place_parts()
 
@@ -187,7 +189,7 @@ class Stage(QWidget):
             return True
         if self._state.moment.secrecy.hides_cards:
             return False
-        if self._has_empty_logs or (self._slide and self._slide.has_cards):
+        if self._slide.has_cards if self._slide else self._has_empty_logs:
             return True
         return any(host.server.log.last_index for host in self._state.cluster.hosts.values())
 

@@ -3,7 +3,6 @@
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.core.explain.point import StagePoint
-from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.lessons.slides.slide_text import (
     SlideFrame,
@@ -92,9 +91,8 @@ class SlideLayout(QObject):
             ):
                 text = SlideText()
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
-            window.stage.logs.set_what_if(active=show.detours.current is not None)
-            is_known = not (is_aside or show.detours.current)
-            outline = result_of(show.cache.outlining(show.slide)) if is_known else None
+            outline = show.cache.outline_of(show.slide, session)
+            window.stage.logs.set_what_if(active=bool(show.detours.current and not outline))
             window.stage.set_slide_outline(outline)
             if stop is not None:  # Only the later entries of a moment are known.
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))

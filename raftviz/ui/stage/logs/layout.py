@@ -49,7 +49,7 @@ _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
 Then it gives way, unless the run has chosen its kind or shows sessions.
 """
 
-_FEW_SERVERS = 3
+FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
 """The text grows only if a card stays this wide. Few servers have larger text and fewer columns."""
 
@@ -66,8 +66,8 @@ MARGIN = 2
 _SLIDE_CARDS = (3.2, _ONE_LINE_BELOW + 0.1, _TWO_LINES_BELOW + 0.1)
 """The heights of cards on a slide, by the number of lines below their tiles."""
 
-_LARGEST_TEXT = 1 / 16
-"""The largest text in the cards of a slide, as a fraction of their room's height."""
+_SMALL_TEXT, _LARGEST_TEXT = 1 / 26, 1 / 16
+"""The text that the last row of a hall can still read, and the largest one, as fractions of a slide's height."""
 
 _HEADING_LINE, _TERM_BESIDE, _MOST_SPARE = 1.5, 1.7, 1.5
 """The height of a line above the cards, and what a column can grow by: for a term, and to fill a slide."""
@@ -81,6 +81,8 @@ class CardNeeds(NamedTuple):
 
     head: float
     width: float
+    full_width: float
+    """The width with a state machine that is useful, but is not the topic of the whole slide."""
     lines: int
     """The number of lines below the tiles."""
     headings: int
@@ -91,6 +93,15 @@ class CardNeeds(NamedTuple):
         """Return the largest text size with which this number of cards fits into a height."""
         around = _HEADING_LINE * (self.headings + self.has_key) + 0.4
         return height * min(1 / (_SLIDE_CARDS[self.lines] * rows + around), _LARGEST_TEXT)
+
+    def legible_size(self, height: float, rows: int) -> float:
+        """Return the text size below which a lack of width should not push the cards."""
+        return min(self.size_in(height, rows), _SMALL_TEXT * height)
+
+    def width_in(self, width: float, height: float, rows: int) -> float:
+        """Return the full width if the text stays legible in this room, and otherwise the least one."""
+        fits = self.full_width * floor(self.legible_size(height, rows)) <= width
+        return self.full_width if fits else self.width
 
 
 class LogsRoom(NamedTuple):
@@ -339,10 +350,9 @@ def grid_for(
     )
 
 
-def content_width(table: LogsTable) -> float:
-    """Return the width of the logs, and of a state machine that is the topic, as a multiple of the text size."""
-    is_topic = table.is_machine_topic or len(table.rows) <= _FEW_SERVERS
-    return _logs_width(table, table.last_index) + _machine_width(table) * is_topic
+def content_width(table: LogsTable, *, has_machine: bool) -> float:
+    """Return the width of a card after its head, as a multiple of the text size."""
+    return _logs_width(table, table.last_index) + _machine_width(table) * has_machine
 
 
 def _logs_width(table: LogsTable, last: int) -> float:
@@ -390,7 +400,7 @@ def _end_widths(
         if prefers_entries and not table.has_sessions:
             needed = max(3, last) * column
             if room.needs:
-                is_optional = len(table.rows) > _FEW_SERVERS
+                is_optional = room.needs.full_width == room.needs.width
                 needed = max(needed * is_optional, floor(_logs_width(table, last) * size))
                 machine = min(round(_machine_width(table) * size), max(machine, int(free - needed)))
         elif table.has_sessions or table.has_chosen_machine:
@@ -409,10 +419,10 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
     """Return the size of the smallest texts. Only in still pictures does it depend on the width of the logs."""
     rows = len(table.rows)
     if needs := room.needs:
-        fitting = min(room.width / needs.width, needs.size_in(room.height, rows))
-        return max(room.least, floor(fitting))
+        across = room.width / needs.width_in(room.width, room.height, rows)
+        return max(room.least, floor(min(across, needs.size_in(room.height, rows))))
     if room.is_slide:
-        machine = _machine_width(table) if table.is_machine_topic or rows <= _FEW_SERVERS else 0
+        machine = _machine_width(table) if table.is_machine_topic or rows <= FEW_SERVERS else 0
         across = room.width / (_HEAD + log_width + machine)
         wanted = min(across, room.height / (_SLIDE_CARDS[lines] * rows + 7), _LARGEST_SLIDE_PX)
         wanted = max(wanted, min(room.size, across * 1.3))
@@ -420,7 +430,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
             high = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
             wanted = min(wanted, room.width / _NARROW_ROOM, high)
     else:
-        across = room.width / (_SHORT_CARD if rows <= _FEW_SERVERS else _CARD)
+        across = room.width / (_SHORT_CARD if rows <= FEW_SERVERS else _CARD)
         if table.you:  # The logs of a decision do not grow.
             across = room.width / max(_NARROW_ROOM, _HEAD + 2 + log_width)
         wanted = max(room.size, min(across, room.height / (_ROOMY * rows + 7), _LARGEST_PX))
@@ -449,7 +459,7 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     line, needs = round(_HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
-    highest = _HIGHEST if rows >= _FEW_SERVERS else _ROOMY + 1
+    highest = _HIGHEST if rows >= FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
         highest = _TWO_LINES_BELOW if lines or needs else _ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))

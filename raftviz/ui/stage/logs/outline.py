@@ -9,7 +9,14 @@ from msgspec.structs import replace
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.stage.logs.heads import RowHead
-from raftviz.ui.stage.logs.layout import CardNeeds, LogGrid, LogsRoom, content_width, grid_for
+from raftviz.ui.stage.logs.layout import (
+    FEW_SERVERS,
+    CardNeeds,
+    LogGrid,
+    LogsRoom,
+    content_width,
+    grid_for,
+)
 from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBody, extent_of
 from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.state import StageState
@@ -84,9 +91,11 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
     lines = chain((row.note.lines for row in rows if row.note), (row.facts for row in rows))
     line = min(max(_width(" · ".join(parts)) for parts in lines), _LONGEST_LINE)
+    is_useful = len(whole.rows) <= FEW_SERVERS or any(table.is_machine_topic for table in tables)
     needs = CardNeeds(
         head,
-        max(head + content_width(whole), line) + 1,
+        max(head + content_width(whole, has_machine=whole.is_machine_topic), line) + 1,
+        max(head + content_width(whole, has_machine=whole.is_machine_topic or is_useful), line) + 1,
         2 if whole.has_sessions else max(map(_lines_below, rows)),
         max(map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, is_slide=True)) for table in tables),
@@ -107,7 +116,10 @@ def _whole(tables: Sequence[LogsTable]) -> LogsTable:
         replace(extent_of(logs), logs=tuple(logs), last_index=last),
         details=frozenset(detail for table in tables for detail in table.details),
         machine_title=title,
-        is_machine_topic=any(table.is_machine_topic or table.has_sessions for table in tables),
+        is_machine_topic=any(
+            (table.is_machine_topic and not table.harm.tiles) or table.has_sessions
+            for table in tables
+        ),
         has_sessions=any(table.has_sessions for table in tables),
         has_facts=any(table.has_facts for table in tables),
     )
@@ -120,7 +132,7 @@ def _width(text: str) -> float:
 def _head_width(head: RowHead) -> float:
     # Between two stops, a server can be a candidate.
     role = max(_width(head.role), _width("candidate")) if head.role else 0
-    first = 1.4 * _width(head.name) + _width(f" {head.label} ") + role
+    first = 1.4 * _width(head.name) + (_width(f"{head.label} ") if head.label else 0) + role
     return max(first, _width(head.stored), _width("tickets")) + 0.8
 
 

@@ -174,7 +174,8 @@ def _commit_words(state: StageState, host: Host) -> Iterator[str]:
         if committed < log.last_index:
             newer = f"an entry of term {term}" if "terms" in state.details else "a newer entry"
             short = f"needs a t{term} entry" if "terms" in state.details else f"needs {newer}"
-            yield NotePart(f"#{log.last_index} waits for {newer}", f"waits for {newer}", short)
+            sign = "entry " if moment.secrecy.is_slide else "#"
+            yield NotePart(f"{sign}{log.last_index} waits for {newer}", f"waits for {newer}", short)
         return
     copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
     if moment.secrecy.is_slide:
@@ -223,6 +224,8 @@ def _with_need(
     elif count.missing[1:]:
         old, new = count.missing
         need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
+        if state.moment.secrecy.is_slide and not (old and new):
+            need = f"needs {counted(old or new or 0, 'old voter' if old else 'new voter')}"
     else:
         need = short = f"needs {count.missing[0]}{more}"
     separator = ", " if state.moment.secrecy.is_slide else " · "

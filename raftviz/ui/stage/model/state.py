@@ -80,6 +80,8 @@ class RingOutline:
     servers: tuple[int, ...]
     contacts: tuple[tuple[int, int], ...]
     harmed: tuple[int, ...]
+    status: str
+    """The longest text that a client must show below its name."""
     groups: Groups
     badge: str
     has_bystanders: bool

@@ -55,8 +55,8 @@ _CAPTION = 8.6
 _PILL, _NARROWEST_PILL = 9.0, 3.0
 """The usual width of a client, and the width below which clients form two rows, in text sizes."""
 
-_SLIDE_SIDE = 20
-"""The text of a slide grows until the shorter side of the diagram has this length, in text sizes."""
+_SLIDE_WIDTH, _SLIDE_HEIGHT = 19, 22
+"""The text of a slide grows until the diagram has this width or this height, in text sizes."""
 
 ISLAND_GAP = 1.1
 """The distance between two islands, in text sizes."""
@@ -100,10 +100,10 @@ def slide_layout(
     outline: RingOutline,
 ) -> RingLayout:
     """Return the positions of these servers and clients among all that have a place on a slide."""
-    across = max(_SLIDE_SIDE, (_CAPTION + ISLAND_GAP) * len(outline.groups))
-    font = round(max(_FONT * text_scale, min(size[0] / across, size[1] / _SLIDE_SIDE)))
+    across = max(_SLIDE_WIDTH, (_CAPTION + ISLAND_GAP) * len(outline.groups))
+    font = round(max(_FONT * text_scale, min(size[0] / across, size[1] / _SLIDE_HEIGHT)))
     plan, row, room = _empty_layout(size, font, text_scale, outline.badge)
-    top = row.y + row.h + 2 * font if outline.contacts else font
+    top = row.y + row.h + 3 * font if outline.contacts else font
     room = room._replace(y=top, h=room.y + room.h - top)
     plan = _with_ring(plan, outline.servers, room, 0.25, _SLIDE_RING)
     pills = _pills_by_island(
@@ -125,7 +125,8 @@ def _pills_by_island(
     for client, server in outline.contacts:
         cell = cells[max(cells, key=lambda group: server in group)]
         spans.setdefault(row._replace(x=cell.x, w=cell.w), []).append(client)
-    if any(span.w < _NARROWEST_PILL * font * len(own) for span, own in spans.items()):
+    least = max(_NARROWEST_PILL * font, text_width(outline.status, font) + 0.4 * font)
+    if any(span.w < least * len(own) for span, own in spans.items()):
         spans = {row: [client for span in sorted(spans) for client in spans[span]]}
     pills: dict[Address, Box] = {}
     for span, own in spans.items():

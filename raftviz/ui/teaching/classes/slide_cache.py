@@ -7,6 +7,8 @@ from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPixmap
 
 from raftviz.core.explain.point import resting_point
+from raftviz.core.session.session import Session
+from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.class_plan import Slide
@@ -22,7 +24,8 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.slide_outline import SlideOutline
 from raftviz.ui.teaching.classes.picture_view import picture_pixmap
-from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
+from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines, story_outline
+from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
 from raftviz.ui.teaching.share.stop_painter import page_picture
@@ -52,6 +55,7 @@ class SlideCache(QObject):
         """For each slide that cannot be shown, a sentence that says why."""
         self._prepared: dict[Content, PreparedSlide | None] = {}
         self._outlines: dict[Content, SlideOutlines] = {}
+        self._story: tuple[Session, SlideOutline] | None = None
         self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
         self._background = BackgroundSteps(self, context.session.clock)
 
@@ -112,12 +116,19 @@ class SlideCache(QObject):
         if prepared is not None and prepared.run is not None:
             prepared.run.progress.polls = self._polls.setdefault(key, {})
 
-    def outlining(self, slide: Slide) -> Generator[None, None, SlideOutline | None]:
+    def outline_of(self, slide: Slide, shown: Session) -> SlideOutline | None:
+        """Return the layout of the stage for a slide or a story. Other runs have no known future, and get None."""
+        if isinstance(shown, ContinuationSession):
+            if self._story is None or self._story[0] is not shown:
+                self._story = shown, story_outline(shown)
+            return self._story[1]
+        prepared = self.get(slide.content)
+        return result_of(self._outlining(slide)) if prepared and prepared.session is shown else None
+
+    def _outlining(self, slide: Slide) -> Generator[None, None, SlideOutline | None]:
         """Return the layout that the stage keeps through a prepared slide, or None if it shows no stage."""
         prepared, known = self.get(slide.content), self._outlines.get(slide.content)
-        if prepared is None or not prepared.has_cluster or prepared.picture == "figure":
-            return None
-        if prepared.run and prepared.run.current.story:
+        if prepared is None or not prepared.shows_cluster or prepared.picture == "figure":
             return None
         if known is None or known.slide is not prepared:
             known = SlideOutlines(prepared, lambda: self.fresh(slide))
@@ -151,7 +162,7 @@ class SlideCache(QObject):
                     self._context.get(CompareController).prepared_view()
             self.progressed.emit()
         for slide in self._slides:
-            yield from self.outlining(slide)
+            yield from self._outlining(slide)
 
 
 def _preview(title: str, prepared: PreparedSlide) -> QPixmap:

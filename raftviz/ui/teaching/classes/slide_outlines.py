@@ -1,14 +1,17 @@
 """Looks at all stops of a slide in advance, to find one layout of the stage for them."""
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import suppress
 
 from raftviz.core.explain.point import shown_point
+from raftviz.core.properties.properties import Property
 from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.slide_outline import SlideOutline, slide_outline
+from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 
 _MOST_STOPS = 40
 """Of a slide with more stops, about this number are looked at."""
@@ -50,16 +53,26 @@ class SlideOutlines:
         stops = [stop for stop in slide.stops if _step_of(stop) == step]
         for stop in (*stops[: -1 : 1 + len(stops) // _MOST_STOPS], *stops[-1:]):
             slide.session.spoilers.is_slide = True
-            cursor: HistoryCursor = slide.session
             if slide is self._copy:
                 slide.session.spoilers.level = level
                 slide.restore(stop)
-            else:
-                cursor = slide.session.second_cursor()
-                cursor.restore_cursor(stop.cursor)
-                cursor.come_to_rest()
-            subject = shown_point(cursor, cursor.told_moment).subject
-            yield stop, still_frame(cursor.moment, cursor.violations, subject)
+            yield stop, _frame_at(slide.session, stop.cursor)
+
+
+def story_outline(story: ContinuationSession) -> SlideOutline:
+    """Return one layout for all scenes of a story."""
+    frames = [_frame_at(story, stop, story.harms) for stop in story.stops]
+    return slide_outline(frames, [""] * len(frames))
+
+
+def _frame_at(
+    session: HistoryCursor, stop: Cursor, harms: Collection[Property] | None = None
+) -> StageFrame:
+    cursor = session.second_cursor()
+    cursor.restore_cursor(stop)
+    cursor.come_to_rest()
+    violations = (found for found in cursor.violations if harms is None or found.property in harms)
+    return still_frame(cursor.moment, violations, shown_point(cursor, cursor.told_moment).subject)
 
 
 def _step_of(stop: Stop) -> int:

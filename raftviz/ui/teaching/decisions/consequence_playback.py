@@ -116,6 +116,11 @@ class ContinuationSession(Session):
         yield _Frame(begin_s + length_s, end.count, end.time_us)
 
     @property
+    def stops(self) -> tuple[Cursor, ...]:
+        """The positions before the first scene and after each scene."""
+        return self._start, *self._ends
+
+    @property
     def scene(self) -> int:
         """The index of the displayed scene, or -1 before the decision."""
         if self.branch is not self._start.branch or self.count <= self._start.count:

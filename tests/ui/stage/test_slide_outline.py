@@ -1,0 +1,165 @@
+"""The picture of a slide keeps one layout through all its stops."""
+
+from collections.abc import Iterator
+from functools import partial
+from pathlib import Path
+
+import pytest
+
+from raftviz.core.explain.point import resting_point
+from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.system.generators import result_of
+from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
+from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.ui.base.theme.theme import PROJECTOR
+from raftviz.ui.stage.logs.pieces import HeartbeatLook
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
+from tests.core.session.stories import played
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+LESSONS = Path(__file__).parents[3] / "lessons"
+
+BOOKED = 'elect S1 with S2 S3; request "book Ann" to S1 from C1; copy S1 -> S2 S3'
+
+
+def slide_of(*moves: str, sentence: str = "Look.", moment: str = "") -> Slide:
+    """Return a slide with three servers that stops after each of these lists of moves."""
+    stops = "".join(f"s{at}: {sentence}\n" for at in range(len(moves)))
+    run = "".join(f'{move}; bookmark "s{at}"; ' for at, move in enumerate(moves))
+    start = "raft 1; cluster 3 seed=1 machine=seats no_op=off; whiteboard on; "
+    body = f"\n\n```{{stops}} bookmarks\n{stops}```\n\n```{{moment}}\nat: 0 ms\n{moment}\n```\n\n"
+    body += f"```{{session}}\n{start}{run}```".replace("; ", "\n")
+    plan = "---\ntitle: Mine\n---\n\n- 1 min: **A slide**" + body.replace("\n", "\n  ")
+    return read_plan(plan.encode()).slides[0]
+
+
+@pytest.fixture
+def stage(qtbot) -> Stage:
+    stage = Stage()
+    qtbot.addWidget(stage)
+    stage.set_theme(PROJECTOR)
+    stage.set_slide_zoom(1.0)
+    stage.resize(900, 630)
+    stage.show()
+    return stage
+
+
+def stops(stage: Stage, slide: Slide) -> Iterator[int]:
+    """Show each stop of a slide, and yield the number of its step."""
+    prepare = partial(preparing, slide, LESSONS, ())
+    prepared = result_of(prepare())
+    if prepared is None or not prepared.shows_cluster or prepared.picture == "figure":
+        return
+    outlines, session, at = SlideOutlines(prepared, prepare), prepared.session, 0
+    session.spoilers.is_slide = True
+    while prepared.has_stop(at):
+        prepared.restore(prepared.stops[at])
+        stage.set_violations(())
+        stage.show_moment(session.moment)
+        stage.set_violations(session.violations)
+        stage.set_subject(resting_point(session).subject)
+        stage.set_slide_outline(result_of(outlines.finding()))
+        yield prepared.run.number if prepared.run else 0
+        at += 1
+
+
+def show_last(stage: Stage, slide: Slide) -> None:
+    assert [*stops(stage, slide)]
+
+
+def places(stage: Stage) -> Iterator[tuple[object, object]]:
+    """Yield each thing in the picture with its place. Only a partition moves the servers."""
+    grid, picture = stage.logs.grid, stage.canvas.picture
+    plan = picture.plan
+    yield "areas", (stage.canvas.geometry(), stage.logs.geometry())
+    yield "columns", (grid.shape, grid.machine)
+    for at, row in enumerate(stage.logs.table.rows):
+        yield ("card", row.server), grid.card(at)
+    for server, place in plan.servers.items():
+        yield (server, *(area.servers for area in plan.islands)), (place, plan.radius, plan.font)
+    for sign in picture.clients:
+        yield sign.client.name, plan.clients[sign.client.id]
+
+
+def assert_nothing_moves(stage: Stage, slide: Slide) -> None:
+    first = {}
+    for step in stops(stage, slide):
+        for thing, place in places(stage):
+            assert first.setdefault((step, thing), place) == place, (slide.title, thing)
+
+
+@pytest.mark.parametrize("plan", sorted(LESSONS.glob("*.plan.md")), ids=lambda path: path.name)
+def test_nothing_moves_between_the_stops_of_a_shipped_slide(stage: Stage, plan: Path):
+    for slide in read_plan(plan.read_bytes()).slides:
+        assert_nothing_moves(stage, slide)
+
+
+def test_a_long_command_has_its_room_from_the_start(stage: Stage):
+    assert_nothing_moves(stage, slide_of(BOOKED, 'request "book Maximiliane" to S1 from C2'))
+
+
+def test_a_log_that_must_be_folded_shows_the_entries_of_each_stop(stage: Stage):
+    many = "; ".join(['request "book Ann" to S1 from C1; copy S1 -> S2'] * 25)
+    for _ in stops(stage, slide_of(BOOKED, many)):
+        assert stage.logs.table.last_index in stage.logs.grid.indexes
+
+
+def test_a_run_beyond_the_stops_gets_more_room(stage: Stage):
+    show_last(stage, slide_of("elect S1 with S2 S3", 'request "book Ann" to S1'))
+    run = played("raft 1\ncluster 5\nwhiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\n")
+    stage.show_moment(run.moment)
+    assert stage.logs.grid.cell(2, 4)
+    assert len(stage.canvas.picture.servers) == 5
+
+
+def test_short_logs_have_larger_text_than_without_an_outline(stage: Stage):
+    show_last(stage, slide_of(BOOKED, "crash S3", moment="hide: commits, values, votes"))
+    size = stage.logs.grid.shape.size
+    stage.set_slide_outline(None)
+    assert size > 1.3 * stage.logs.grid.shape.size
+
+
+def test_each_client_stands_above_its_own_island(stage: Stage):
+    split = "partition S1 | S2 S3; elect S2 with S3"
+    sales = 'request "book Bob" to S2 from C2; request "book Cy" to S1 from C3'
+    show_last(stage, slide_of(BOOKED, split, sales))
+    picture = stage.canvas.picture
+    assert len(picture.clients) == 3
+    for sign in picture.clients:
+        box = picture.plan.island_of(sign.client.contact).box
+        assert box.x < sign.x < box.x + box.w
+
+
+@pytest.mark.parametrize(("sentence", "count"), [("S3 crashes.", 0), ("Ann is safe.", 1)])
+def test_an_earlier_passenger_appears_only_if_mentioned(stage: Stage, sentence: str, count: int):
+    show_last(stage, slide_of(BOOKED, "crash S3", sentence=sentence))
+    assert len(stage.canvas.picture.clients) == len(stage.logs.table.receipts) == count
+
+
+def test_only_indexes_that_change_are_shown(stage: Stage):
+    copy = 'request "book Bob" to S1 from C2; copy S1 -> S2'
+    show_last(stage, slide_of(BOOKED, copy, moment="show: indexes"))
+    assert [row.server for row in stage.logs.table.rows if row.pointers] == [2]
+
+
+def test_a_leader_counts_its_copies_in_words(stage: Stage):
+    show_last(stage, slide_of(BOOKED, 'request "book Bob" to S1 from C2'))
+    assert stage.logs.table.rows[0].note.lines == ("entry 2 has 1 copy, needs 1 more",)
+
+
+def test_the_key_does_not_explain_heartbeats(stage: Stage):
+    show_last(stage, slide_of(BOOKED, "crash S3", moment="hide: commits"))
+    assert HeartbeatLook() not in [piece.look for piece in stage.logs.pieces()]
+
+
+def test_no_vote_request_flies_before_elections_are_taught():
+    run = played("raft 1\ncluster 3\ntimeout S1\nuntil in_flight(RequestVote) == 2\n")
+    secrecy = Secrecy(details=USUAL_DETAILS - {"roles", "terms", "votes"})
+    assert stage_state(run.moment).cluster.flights
+    early = Moment(run.history, run.branch, run.count, run.time_us, secrecy)
+    assert not stage_state(early).cluster.flights
