@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.core.session.selection import Picked
 from raftviz.ui.stage.logs.layout import FEW_SERVERS
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.outline import CardsOutline, cards_outline
@@ -43,11 +44,13 @@ class SlideOutline:
         return max(wanted, legible, 1 - _WIDEST_RING * height / width, _LEAST_SHARE)
 
 
-def slide_outline(frames: Sequence[StageFrame], sentences: Sequence[str]) -> SlideOutline:
+def slide_outline(
+    frames: Sequence[StageFrame], sentences: Sequence[str], selected: Picked | None = None
+) -> SlideOutline:
     """Return the outline for the frames of all stops, and the teacher's sentence at each of them."""
     states = [frame.state for frame in frames]
     ring = _ring_outline(states, has_bystanders=_are_bystanders(states, sentences))
-    tables = [logs_table(outlined(frame.state, ring), frame.subject) for frame in frames]
+    tables = [logs_table(outlined(frame.state, ring), frame.subject, selected) for frame in frames]
     has_cards = any(
         table.you or (table.last_index and not state.moment.secrecy.hides_cards)
         for state, table in zip(states, tables, strict=True)

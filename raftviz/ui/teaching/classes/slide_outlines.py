@@ -25,9 +25,9 @@ class SlideOutlines:
         slide: PreparedSlide,
         copying: Callable[[], Generator[None, None, PreparedSlide | None]],
     ) -> None:
-        """Create the object. ``copying`` prepares the slide again, because looking ahead answers its questions."""
+        """Create the object. ``copying`` prepares a moment again, because looking ahead answers its question."""
         self.slide, self._copying = slide, copying
-        self._copy: PreparedSlide | None = None
+        self._copy = slide.rehearsal
         self._found: dict[tuple[int, Details], SlideOutline | None] = {}
 
     def finding(self) -> Generator[None, None, SlideOutline | None]:
@@ -43,14 +43,14 @@ class SlideOutlines:
                     frames.append(frame)
                     sentences.append(stop.sentence)
                     yield
-            self._found.setdefault(key, slide_outline(frames, sentences) if frames else None)
+            selected = slide.moment.selected if slide.moment else None
+            outline = slide_outline(frames, sentences, selected) if frames else None
+            self._found.setdefault(key, outline)
         return self._found[key]
 
     def _frames(self, step: int, level: Details) -> Iterator[tuple[Stop, StageFrame]]:
         slide = self._copy or self.slide
-        while _step_of(slide.stops[-1]) <= step and slide.has_stop(len(slide.stops)):
-            pass
-        stops = [stop for stop in slide.stops if _step_of(stop) == step]
+        stops = (self.slide if self.slide.rehearsal else slide).stops_of_step(step)
         for stop in (*stops[: -1 : 1 + len(stops) // _MOST_STOPS], *stops[-1:]):
             slide.session.spoilers.is_slide = True
             if slide is self._copy:
@@ -73,7 +73,3 @@ def _frame_at(
     cursor.come_to_rest()
     violations = (found for found in cursor.violations if harms is None or found.property in harms)
     return still_frame(cursor.moment, violations, shown_point(cursor, cursor.told_moment).subject)
-
-
-def _step_of(stop: Stop) -> int:
-    return stop.state.number if stop.state else 0
