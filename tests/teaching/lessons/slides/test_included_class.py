@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.stop_choices import read_choices
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.teaching.rounds.topics import FURTHER_BOXES, TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slides.prepared_slides import prepared
@@ -34,10 +34,9 @@ def stops(slides):
     return [stop for slide in slides if slide.stops for stop in prepared(slide).stops]
 
 
-@pytest.fixture(scope="module")
-def names_in_exams():
+def names_in_questions(boxes):
     names = set()
-    for topic in TOPICS:
+    for topic in (topic.id for topic in TOPICS.values() if topic.place.box in boxes):
         (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=1)).questions
         for part in question.parts[0]:
             given = part.given
@@ -45,6 +44,13 @@ def names_in_exams():
             names.update(PAPER_NAME.findall(" ".join(texts)))
             if given.progress:
                 names.add("matchIndex")
+    return names
+
+
+@pytest.fixture(scope="module")
+def names_in_exams():
+    """The names in the questions about Figure 2."""
+    names = names_in_questions({topic.place.box for topic in TOPICS.values()} - {*FURTHER_BOXES})
     assert {"RequestVote", "prevLogIndex", "voteGranted"} < names
     return names
 
@@ -95,6 +101,13 @@ def test_each_wrong_vote_causes_harm_or_delay(slides):
 def test_the_slides_introduce_the_names_in_exams(slides, names_in_exams):
     texts = (text for slide in slides for text in read_choices(slide.stops).sentences.values())
     assert names_in_exams <= {*PAPER_NAME.findall(" ".join(texts))}
+
+
+def test_the_second_class_introduces_the_names_of_the_further_topics(names_in_exams):
+    slides = read_plan(lesson_path("second-class.plan.md").read_bytes()).slides
+    texts = (text for slide in slides for text in read_choices(slide.stops).sentences.values())
+    further = names_in_questions(FURTHER_BOXES) - names_in_exams
+    assert {"readIndex"} < further <= {*PAPER_NAME.findall(" ".join(texts))}
 
 
 def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):

@@ -241,7 +241,7 @@ class TestIncludedPlans:
         text = person.window.caption.findChild(_Sentence).text()
         assert 0 < text.count("S1") == text.count("S2.") < 40
 
-    @pytest.mark.parametrize("plan", [CLASS, "figure-7", "figure-8"])
+    @pytest.mark.parametrize("plan", [CLASS, "second-class", "figure-7", "figure-8"])
     def test_each_stop_suits_a_hall(self, person: Person, plan: str) -> None:
         show, found = present(person, plan, 0), []
         resize(person, 1366, 768)
