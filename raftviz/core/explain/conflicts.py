@@ -223,7 +223,11 @@ class _Conflict:
             f"its log says {_short(expected.get(key, 'empty'))}",
         )
         notes = tuple([(server.id, line) for line in lines])
-        return Harm(values=self.violation.servers, key=key, notes=notes)
+        # A narrow picture has no room for the values, so mark a skipped entry, too.
+        before = self.record.before
+        is_skipped = isinstance(before, Host) and before.server.replica == server.replica
+        tiles = self._filled([(server.id, self.index)] if is_skipped else ())
+        return Harm(tiles=tiles, values=self.violation.servers, key=key, notes=notes)
 
     def stale_response(self) -> Harm:
         """Mark a server that has answered a read, and the committed write that the response lacks."""

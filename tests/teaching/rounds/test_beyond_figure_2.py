@@ -4,6 +4,7 @@ from random import Random
 
 import pytest
 
+from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.decision_text import unseen_facts
 from raftviz.core.properties.properties import LOG_MATCHING
 from raftviz.core.sim.actions.apply import play_move
@@ -71,3 +72,12 @@ def test_a_leader_cannot_choose_the_configuration_that_follows_its_commit() -> N
 
 def test_a_test_does_not_call_joint_consensus_a_reduced_cluster() -> None:
     assert "reduced" not in round_step(draw_round("members", 1))
+
+
+def test_a_wrongly_skipped_entry_is_marked() -> None:
+    drawn = situation_with(d.NEW_REQUEST).as_round("clients", 1)
+    session, decision = session_of(drawn), drawn.decision
+    session.dispatch(answering(decision, d.NO))
+    session.seek(session.end_of(session.branch))
+    harm = harm_at(session.moment, session.checker.violations)
+    assert harm.tiles == {(decision.server.id, decision.execution.index)}

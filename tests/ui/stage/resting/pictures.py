@@ -66,9 +66,11 @@ def pictures_of_lesson(window, path) -> Iterator[SeenPicture]:
                 )
 
 
-def pictures_of_round(number: int, draw=draw_round, write=round_lesson) -> Iterator[SeenPicture]:
+def pictures_of_round(
+    number: int, draw=draw_round, write=round_lesson, topics=TOPICS
+) -> Iterator[SeenPicture]:
     """Yield the question, the right answer, and all scenes after the most tempting wrong answer."""
-    topic = [*TOPICS][number % len(TOPICS)]
+    topic = [*topics][number % len(topics)]
     drawn, name = draw(topic, number), f"round-{number}"
     run = LessonRun(read_lesson(write(drawn), UNSTORED), solved=iter(()))
     home, start, decision = run.session, run.session.cursor, run.shown_decision

@@ -7,11 +7,13 @@ import pytest
 from msgspec.structs import replace
 
 from raftviz.compat.rounds.drawing import round_of_test
+from raftviz.compat.rounds.recipes import FROZEN_RECIPES
 from raftviz.core.explain.harm import NO_HARM
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.rounds import round_step
 from raftviz.teaching.rounds.situation import CLUSTER
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, still_window
 from tests.course import shipped_lessons
@@ -55,7 +57,8 @@ def as_stored_test(drawn):
 
 
 def pictures_on_the_ring(number):
-    return pictures_of_round(number, partial(round_of_test, 1), as_stored_test)
+    topics = [topic for topic in TOPICS if topic in FROZEN_RECIPES]
+    return pictures_of_round(number, partial(round_of_test, 1), as_stored_test, topics)
 
 
 def test_each_resting_picture_of_a_round_in_a_stored_test_shows_its_point():
