@@ -70,13 +70,17 @@ class AskedQuestion:
         vote = wrong_vote(self.question, self.run.lesson.servers, poll, self.correct)
         return vote if vote and self.can_follow(vote.value) else None
 
+    @property
+    def solution(self) -> str:
+        """A sentence that names the right answer."""
+        return f"The right answer is “{answer_words(self.question, self.correct)}”."
+
     def verdict(self, value: float) -> str:
         """Say whether an answer is right, and why."""
         question = self.question
         verdict, reason = RIGHT, question.because
         if value in self.wrong_answers:
-            verdict = f"The right answer is “{answer_words(question, self.correct)}”."
-            reason = question.why_wrong(value) or reason
+            verdict, reason = self.solution, question.why_wrong(value) or reason
         return f"{verdict} {without_markup(without_pointers(reason))}".strip()
 
 

@@ -27,7 +27,7 @@ def story_details(run: LessonRun) -> Details:
 
 
 def following_answer(
-    asked: AskedQuestion, value: float
+    asked: AskedQuestion, value: float, answer_name: str = "your answer"
 ) -> Generator[None, None, PlayedConsequence]:
     """Find the run in which servers follow a wrong answer, in small steps."""
     home, decision = asked.slide.session, asked.decision
@@ -37,7 +37,7 @@ def following_answer(
         played = of_belief(home, belief, details)
         return attrs.evolve(played, opening=f"Suppose that {belief_text(belief)}. {played.opening}")
     found = yield from find_consequence(home.checker, asked.start, decision, int(value))
-    return of_decision(home, asked.start, decision, found, details=details)
+    return of_decision(home, asked.start, decision, found, answer_name, details)
 
 
 class VoteStory:

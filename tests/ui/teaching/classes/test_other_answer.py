@@ -17,12 +17,18 @@ from tests.ui.teaching.classes.class_votes import (
     finish_search,
     skip_to_endings,
 )
-from tests.ui.teaching.classes.class_window import next_stop, person, press
+from tests.ui.teaching.classes.class_window import (
+    click_remote,
+    next_stop,
+    one_screen,
+    person,
+    press,
+)
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
 
-__all__ = ["person"]
+__all__ = ["one_screen", "person"]
 
 PAGED = "\n\n  ```{stops} other-answer\n  ```\n"
 
@@ -55,6 +61,17 @@ def test_after_the_answer_page_down_plays_the_harm(person: Person, tmp_path: Pat
     press(person, "present-next")
     assert not show.detours.current
     assert show.stop is not answer
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_the_arrows_lead_through_the_harm_and_out_of_it(person: Person, tmp_path: Path) -> None:
+    show = reveal(person, tmp_path, DECISION + PAGED)
+    click_remote(person, "F11", "Right")
+    watch(person, show)
+    click_remote(person, "Left")
+    assert not show.detours.story.run.is_over
+    click_remote(person, "Right", "Right")
+    assert show.number == 1
 
 
 def test_a_plan_without_the_word_goes_on(person: Person, tmp_path: Path) -> None:

@@ -46,7 +46,7 @@ class OtherAnswer(QObject):
         ]
         title = TRY_ANSWER if asked.is_open else OTHER_ANSWER
         if len(offers) > 1:
-            return WhatIfOffer(title, lambda: offers)
+            return WhatIfOffer(f"{title}…", lambda: offers)
         only = offers[0].choose if offers else partial(self._show, asked, asked.correct)
         return WhatIfOffer(title, only)
 
@@ -75,10 +75,15 @@ class OtherAnswer(QObject):
         return self._waiting is not None
 
     @property
+    def is_paged(self) -> bool:
+        """Whether the window shows the story that ``page`` has begun."""
+        return self._detours.story is not None and self._detours.title == self._paged_title
+
+    @property
     def has_ended_page(self) -> bool:
         """Whether the story that ``page`` has begun is over, so that the talk goes on."""
         story = self._detours.story
-        return bool(story and story.run.is_over and self._detours.title == self._paged_title)
+        return self.is_paged and story is not None and story.run.is_over
 
     def _follow(self) -> None:
         if self._detours.current is None:
@@ -88,7 +93,7 @@ class OtherAnswer(QObject):
             self._search.stop()
 
     def _show(self, asked: AskedQuestion, value: float) -> None:
-        detours, slide = self._detours, asked.slide
+        detours, slide, self._paged_title = self._detours, asked.slide, None
         title = f"What if the answer is “{answer_words(asked.question, value)}”?"
         if asked.can_follow(value):
             self._played.add(asked.place)
@@ -104,7 +109,8 @@ class OtherAnswer(QObject):
     def _telling(
         self, asked: AskedQuestion, value: float, title: str
     ) -> Generator[None, None, None]:
-        played = yield from following_answer(asked, value)
+        played = yield from following_answer(asked, value, "this answer")
         self._waiting = None
-        story = WhatIfStory(played.run, played.opening, played.endings[0].text, played.endings)
+        outcome = f"“{answer_words(asked.question, value)}” is wrong. {asked.solution}"
+        story = WhatIfStory(played.run, played.opening, outcome, played.endings)
         self._detours.tell(story, title)
