@@ -125,7 +125,6 @@ class Console(QWidget):
             show.ticked,
             show.slide_shown,
             show.detours.changed,
-            self.cluster.bar.choices_changed,
             show.vote.changed,
             context.session.playback_changed,
         )
@@ -155,7 +154,9 @@ class Console(QWidget):
         self.following.setText(later[0].title[:80] if later else "This is the last slide.")
         preview = show.cache.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
-        self.cluster.setVisible(show.shows_cluster or bool(self.cluster.bar.choices))
+        slide = None if show.is_at_end else show.visible_slide
+        self.cluster.setVisible(show.shows_cluster or (slide is not None and slide.has_cluster))
+        self.cluster.show_stage(shown=show.shows_cluster)
         self.page.show_picture(show.picture, show.slide.title)
         self._show_poll()
         self._show_answer()

@@ -80,6 +80,11 @@ class ConsoleStage(QWidget):
         ):
             show()
 
+    def show_stage(self, *, shown: bool) -> None:
+        """Show or hide the cluster and its buttons. *What if…* stays, because it also works with sliders."""
+        for part in (self.stage, self.actions_row, *self.buttons.values()):
+            part.setVisible(shown)
+
     @guarded
     def _show_playback(self) -> None:
         is_playing = self._context.session.session.playback.playing

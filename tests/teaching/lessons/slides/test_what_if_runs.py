@@ -20,9 +20,9 @@ BOOKING = 'request "book Bob" to S1 from C1\n'
 with_both = pytest.mark.parametrize("start", [BOARD, CLOCK], ids=["whiteboard", "clock"])
 
 
-def end_of(statements: str) -> Moment:
+def end_of(statements: str, settings: str = "") -> Moment:
     session = Session.of_scenario(
-        parse_scenario(f"raft 1\ncluster 3 machine=seats no_op=off\n{statements}")
+        parse_scenario(f"raft 1\ncluster 3 machine=seats no_op=off {settings}\n{statements}")
     )
     session.go_to_end()
     return session.moment
@@ -61,6 +61,24 @@ def test_a_client_asks_again_and_is_served_once(start: str, title: str) -> None:
 def test_a_candidate_that_needs_the_lost_vote_wins_with_the_retry() -> None:
     loss = lose(end_of(BOARD), "Vote response S2 → S1")
     assert [bool(leader_of(state_at(loss, stop).hosts)) for stop in (1, -1)] == [False, True]
+
+
+@pytest.mark.parametrize(
+    ("title", "words"), [("AppendEntries S1 → S2", "a gap"), ("Response S2 → S1", "No retry")]
+)
+def test_in_a_pipeline_the_next_message_reveals_or_replaces_the_lost_one(
+    title: str, words: str
+) -> None:
+    start, settings = (
+        f'{CLOCK}request "book Ann" to S1 from C3\nrun 100ms\n',
+        "pipeline=8 latency=10ms",
+    )
+    now = end_of(start, settings)
+    end = end_of(f'{start}{BOOKING}run 3ms\nrequest "book Cy" to S1 from C2\nrun 60ms', settings)
+    loss = MessageLoss(
+        next(sent for sent in losable_messages(now, now.count, end) if sent.title == title)
+    )
+    assert words in " ".join([*loss.texts, loss.outcome])
 
 
 def test_a_retry_in_a_minority_is_not_called_a_success() -> None:

@@ -81,8 +81,9 @@ def test_on_a_small_screen_the_cluster_gets_the_room_of_the_pictures(person: Per
 
 
 def test_the_buttons_below_the_cluster_leave_room_for_the_note(person: Person) -> None:
-    begin(person)
+    show = begin(person)
     cluster = present(person).cluster
+    show.detours.begin()
     shown = [button for button in cluster.bar.buttons.values() if button.isVisible()]
     row = sum(button.sizeHint().width() for button in shown)
     assert cluster.minimumSizeHint().width() < row

@@ -4,6 +4,9 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.actions.targets import leader_of
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.teaching.lessons.slides.slider_stops import sliders_of
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import size_sentence
 from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME
 from raftviz.ui.shell.presenter.demo_bar import DemoBar
@@ -85,6 +88,15 @@ def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> N
     assert not offered(person.window)
     choose(person.window.presenter.console, *FOUR)
     assert len(person.state.hosts) == 4
+
+
+@pytest.mark.usefixtures("shipped")
+def test_sliders_lose_a_message_of_their_own_run(person: Person) -> None:
+    slides = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
+    number = next(at for at, slide in enumerate(slides) if sliders_of(slide))
+    present(person, "second-class", number).detours.offer_actions()
+    choose(person.window.presenter.console, "Lost message…", "AppendEntries S1 → S2")
+    assert len(person.state.clients) > 1
 
 
 def test_a_presentation_without_slides_has_the_usual_buttons(person: Person) -> None:

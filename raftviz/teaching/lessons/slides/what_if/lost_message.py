@@ -21,12 +21,16 @@ from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.world import World
 from raftviz.raft import messages
 from raftviz.raft.log import Command
+from raftviz.raft.reasons import REJECT_MISSING
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import copy_to_all, moment_of, run_to
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage
 
 ONLY_TIME = "The loss only cost time."
+
+_LONGEST_TEXT = 130
+"""If the text of a scene has more characters, it omits the effects, because a hall could not read them."""
 
 _VOTE_RESPONSES = messages.RequestVoteResponse, messages.PreVoteResponse
 _LOG_RESPONSES = messages.AppendEntriesResponse, messages.InstallSnapshotResponse
@@ -41,6 +45,7 @@ class MessageLoss:
         self._world = World.at(self.checker.history, time_us=start.time_us, watcher=self.checker)
         self._name, self._is_whiteboard = start.naming.name, start.network.is_whiteboard
         self._moments = [moment_of(self._world)]
+        self._lost = flight.message
         self.texts: list[str] = []
         self.opening = f"{capitalized(sent.words)} is on its way."
         self._lose(sent)
@@ -62,7 +67,8 @@ class MessageLoss:
         before, after = self._moments[-1], moment_of(self._world)
         if after.count > before.count:
             text = move_text(before, after, is_decisive=False, opening=opening)
-            self.texts.append(text if tells_effects else f"{capitalized(opening)}.")
+            is_told = not opening or (tells_effects and len(text) <= _LONGEST_TEXT)
+            self.texts.append(text if is_told else f"{capitalized(opening)}.")
             self._moments.append(after)
 
     def _lose(self, sent: SentMessage) -> None:
@@ -76,14 +82,6 @@ class MessageLoss:
         # The words for a win name all voters, even one whose response was lost.
         is_vote = isinstance(flight.message, _VOTE_RESPONSES)
         self._end_scene("the other messages travel on", tells_effects=not is_vote)
-
-    def _arrives(self, record: Record, sender: int, receiver: int) -> bool:
-        """Return whether a message that was sent after the last scene arrives in this event."""
-        if not isinstance(record.event, Delivered):
-            return False
-        flight = record.event.flight
-        is_later = flight.cause >= self._moments[-1].count
-        return is_later and (flight.source, flight.target) == (sender, receiver)
 
     def _has_role(self, server: int, role: type) -> bool:
         host = self._world.hosts[server]
@@ -104,42 +102,55 @@ class MessageLoss:
         if obstacle := self._obstacle(leader, follower):
             return obstacle
         last_index = world.hosts[leader].server.log.last_index
-
-        def is_confirmed() -> bool:
-            return world.hosts[leader].server.as_leader.match_index.get(follower, 0) >= last_index
-
-        def is_settled(record: Record) -> bool:
-            is_deposed = not self._has_role(leader, Leader)
-            return is_deposed or (self._arrives(record, follower, leader) and is_confirmed())
-
-        if not self._has_role(leader, Leader):
-            return f"{sender} is no longer the leader, so it does not repeat its request."
-        if self._is_whiteboard:
-            play_move(world, acts.Copy(leader, (follower,)))
-        else:
-            run_to(world, is_settled)
-        if is_repeated := self._has_repeated(leader, follower):
-            self._end_scene(f"{sender} gets no response, and sends {receiver} another request")
-        else:
-            self._end_scene("the cluster continues")
+        if self._has_role(leader, Leader):
+            self._await_confirmation(leader, follower, last_index)
+        is_repeated = self._has_repeated(leader, follower)
+        again = f"{sender} gets no confirmation, and sends {receiver} another request"
+        self._end_scene(again if is_repeated else "the cluster continues")
         if not self._has_role(leader, Leader):
             return f"{sender} has stepped down, and sends no more entries."
-        if not is_confirmed():
+        if self._match_index(leader, follower) < last_index:
             return f"{receiver} has not confirmed the log of {sender} yet."
         if not last_index:
             return (
                 f"The next heartbeat has reached {receiver} in time, so {sender} stays the leader."
             )
-        retry = f"{sender} has tried again, and " if is_repeated else ""
-        return f"{ONLY_TIME} {retry}{receiver} has confirmed entry {last_index}."
+        if not is_repeated:
+            return f"No retry is needed. A later response of {receiver} confirms all entries up to {last_index}."
+        return f"{ONLY_TIME} {sender} has tried again, and {receiver} has confirmed entry {last_index}."
 
-    def _has_repeated(self, sender: int, receiver: int) -> bool:
-        """Return whether a server has sent another one a request since the last scene."""
+    def _match_index(self, leader: int, follower: int) -> int:
+        return self._world.hosts[leader].server.as_leader.match_index.get(follower, 0)
+
+    def _await_confirmation(self, leader: int, follower: int, index: int) -> None:
+        """Continue until a follower has confirmed an entry, or the leader has stepped down."""
+        if self._is_whiteboard:
+            play_move(self._world, acts.Copy(leader, (follower,)))
+            return
+
+        def finds_gap(record: Record) -> bool:
+            return record.part == follower and record.has(REJECT_MISSING)
+
+        def is_settled(record: Record) -> bool:
+            if not self._has_role(leader, Leader):
+                return True
+            return (
+                _arrives(record, follower, leader) and self._match_index(leader, follower) >= index
+            )
+
+        last = run_to(self._world, lambda record: is_settled(record) or finds_gap(record))
+        if last and finds_gap(last):
+            self._end_scene(
+                f"{self._name(follower)} rejects the next request, because its log would get a gap"
+            )
+            run_to(self._world, is_settled)
+
+    def _has_repeated(self, leader: int, follower: int) -> bool:
+        """Return whether a repeated request has reached a follower since the last scene."""
         return any(
-            (flight.source, flight.target) == (sender, receiver)
-            and isinstance(flight.message, OF_LEADER + messages.VOTE_REQUESTS)
+            _replaces(record.event.flight.message, self._lost)
             for record in self._world.branch.records(self._moments[-1].count)
-            for flight in record.flights
+            if isinstance(record.event, Delivered) and _arrives(record, leader, follower)
         )
 
     def _repeat_vote_request(self, candidate: int, voter: int) -> str:
@@ -224,6 +235,23 @@ class MessageLoss:
         if executed != applied:
             return f"{answered}. {self._name(leader.id)} recognized the repeated request, and executed it only once."
         return f"{ONLY_TIME} {answered}{', and the command was executed once' if executed else ''}."
+
+
+def _arrives(record: Record, sender: int, receiver: int) -> bool:
+    event = record.event
+    return isinstance(event, Delivered) and (event.flight.source, event.flight.target) == (
+        sender,
+        receiver,
+    )
+
+
+def _replaces(request: messages.Message, lost: messages.Message) -> bool:
+    """Return whether a leader's request makes up for a lost message, and does not only carry later entries."""
+    is_confirmation = isinstance(lost, messages.AppendEntriesResponse) and lost.success
+    if is_confirmation and isinstance(request, messages.AppendEntriesRequest) and request.entries:
+        assert isinstance(lost, messages.AppendEntriesResponse)
+        return request.prev_log_index < lost.match_index
+    return isinstance(request, OF_LEADER)
 
 
 def _start_of(sent: SentMessage) -> Moment:

@@ -18,7 +18,7 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
 )
 from raftviz.teaching.lessons.slides.what_if.lost_message import MessageLoss
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage, losable_messages
-from raftviz.tools.experiments.sweep import scenario_at
+from raftviz.tools.experiments.sweep import run_story
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import story_details
@@ -48,15 +48,6 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
     return WhatIfOffer("Cluster size…", lambda: sizes)
 
 
-def _position(context: AppContext, show: SlideShow) -> Moment:
-    """Return the displayed position. Sliders show none, so they get a cluster with their settings."""
-    run = show.shown.run if show.shown else None
-    if run and (story := run.current.story) and not show.detours.current:
-        settings = scenario_at(story, run.current.slider_positions or story.start).settings
-        return fresh_cluster(settings, settings.servers, is_whiteboard=False)
-    return context.session.session.moment
-
-
 def _secrecy(context: AppContext, show: SlideShow) -> Secrecy:
     """Hide what the slide has not introduced, but not what only its open question hides."""
     known, run = context.session.session.spoilers.secrecy, show.shown.run if show.shown else None
@@ -70,24 +61,34 @@ def _secrecy(context: AppContext, show: SlideShow) -> Secrecy:
     )
 
 
-def _stretch(show: SlideShow, now: Moment) -> tuple[int, Moment]:
-    """Return the first event that the slide is about, and its end. Later events could answer a question."""
-    slide = show.shown
+def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]:
+    """Return the displayed position, the first event that the slide is about, and the slide's end.
+
+    For sliders, the position is the start of their timeline. With a question, the later events stay secret.
+    """
+    slide, now = show.shown, context.session.session.moment
     if slide is None or slide.session.history is not now.history:
-        return 0, now
+        return now, 0, now
+    if slide.run and (story := slide.run.current.story):
+        result = run_story(story, slide.run.current.slider_positions or story.start)
+        start, end = (
+            Moment(result.history, result.branch, result.branch.count_at(time_us), time_us)
+            for time_us in (min(story.start_us, result.end_us), result.end_us)
+        )
+        return start, start.count, end
     first, last = slide.stops[0].cursor, slide.stops[-1].cursor
     move = last_move(Moment(now.history, first.branch, first.count, int(first.time_us)))
     is_ahead = slide.run is None and last.branch is now.branch and last.count > now.count
     end = attrs.evolve(now, count=last.count, time_us=int(last.time_us)) if is_ahead else now
-    return move.first if move else first.count, end
+    return now, move.first if move else first.count, end
 
 
 def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] | None:
-    now = _position(context, show)
+    now, first, end = _stretch(context, show)
     nearest: dict[str, WhatIfOffer] = {}
     others = []
-    for sent in losable_messages(now, *_stretch(show, now)):
-        offer = WhatIfOffer(sent.title, partial(_lose, context, show, sent))
+    for sent in losable_messages(now, first, end):
+        offer = WhatIfOffer(sent.title, partial(_lose, context, show, sent, now))
         is_minor = sent.is_minor and sent.flight not in now.state.flights.values()
         if is_minor or sent.kind in nearest or len(nearest) == _MOST_KINDS:
             others.append(offer)
@@ -101,11 +102,11 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] |
     return [*nearest.values(), *more]
 
 
-def _lose(context: AppContext, show: SlideShow, sent: SentMessage) -> None:
+def _lose(context: AppContext, show: SlideShow, sent: SentMessage, now: Moment) -> None:
     loss, secrecy = MessageLoss(sent), _secrecy(context, show)
     if sent.kind.startswith("Heartbeat"):
         secrecy = attrs.evolve(secrecy, details=secrecy.details | {"heartbeats"})
-    now, (first, *later) = _position(context, show), loss.texts
+    first, *later = loss.texts
     if sent.flight.cause < now.count and sent.flight.id not in now.state.flights:
         first = f"We go back in time. {first}"
     run = ContinuationSession(loss.checker, loss.stops, [first, *later], secrecy)
@@ -115,7 +116,7 @@ def _lose(context: AppContext, show: SlideShow, sent: SentMessage) -> None:
 
 
 def _show_cluster(context: AppContext, show: SlideShow, servers: int) -> None:
-    now, secrecy = _position(context, show), _secrecy(context, show)
+    now, secrecy = _stretch(context, show)[0], _secrecy(context, show)
     fresh = fresh_cluster(current_settings(now), servers, is_whiteboard=now.network.is_whiteboard)
     checker = checked_past(fresh)
     session = Session(checker.history, checker)
