@@ -109,7 +109,7 @@ def _bracket(grid: LogGrid, line: Box, last: int, disputed: tuple[str, ...]) -> 
 
     A short bracket has its words beside it, but never above columns that are not committed.
     """
-    shape, size = grid.shape, grid.shape.small
+    shape = grid.shape
     if not last or not shape.columns:
         return
     column = shape.column_of(last) or shape.columns[-1]
@@ -119,7 +119,12 @@ def _bracket(grid: LogGrid, line: Box, last: int, disputed: tuple[str, ...]) -> 
     beside, align = line._replace(w=shape.left - 4), 1
     if disputed and shape.columns[-1].last <= last and line.w - right - 6 > beside.w:
         beside, align = line._replace(x=right + 6, w=line.w - right - 6), -1
-    for text in (*disputed, COMMITTED):
+    # The cards of a slide have no spare width, but their text is large enough to shrink.
+    sizes = (shape.small, round(0.85 * shape.small)) if grid.room.needs else (shape.small,)
+    for text, size in (
+        *[(text, size) for size in sizes for text in disputed],
+        (COMMITTED, sizes[0]),
+    ):
         wide = text_width(text, size, bold=True)
         if wide + size <= box.w:
             yield Piece(BracketLook(text, size), box)

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.stage.logs.headings import COMMITTED
 from raftviz.ui.stage.logs.heads import RowHead
 from raftviz.ui.stage.logs.layout import (
     FEW_SERVERS,
@@ -89,6 +90,8 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     """Return the outline of the tables of all stops. It has at least the room of ``least``."""
     whole, rows = _whole(tables), [row for table in tables for row in table.rows]
     head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
+    if any(table.commit.index for table in tables):  # A short bracket has its word beside it.
+        head = max(head, _width(COMMITTED) + 1)
     lines = chain((row.note.lines for row in rows if row.note), (row.facts for row in rows))
     line = min(max(_width(" · ".join(parts)) for parts in lines), _LONGEST_LINE)
     is_useful = len(whole.rows) <= FEW_SERVERS or any(table.is_machine_topic for table in tables)

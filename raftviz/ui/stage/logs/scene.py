@@ -119,9 +119,10 @@ def key_symbols(table: LogsTable, *, is_slide: bool, has_ring: bool = True) -> _
     names = {name for row in table.rows for name, _ in row.pointers}
     groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
     known = [row.body.known for row in table.rows if row.body.log.last_index]
+    is_mixed = is_slide and None in known and len({*known}) > 1
     if known and None not in known:
         groups.append((_KNOWN, _OPEN))
-    elif is_slide and any(known):
+    elif is_mixed:
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
@@ -129,7 +130,7 @@ def key_symbols(table: LogsTable, *, is_slide: bool, has_ring: bool = True) -> _
     if has_heartbeats and table.has_commands and "roles" in table.details and not table.you:
         groups.append((HeartbeatLook(),))
     words = _KEY_WORDS_WITH_BRACKET if "commits" in table.details else _KEY_WORDS
-    if is_slide and any(known):
+    if is_mixed:
         words = {**words, _HIDDEN: ("not shown",)}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
 

@@ -125,7 +125,7 @@ def _pills_by_island(
     for client, server in outline.contacts:
         cell = cells[max(cells, key=lambda group: server in group)]
         spans.setdefault(row._replace(x=cell.x, w=cell.w), []).append(client)
-    least = max(_NARROWEST_PILL * font, text_width(outline.status, font) + 0.4 * font)
+    least = max(_NARROWEST_PILL * font, text_width(outline.status, font))
     if any(span.w < least * len(own) for span, own in spans.items()):
         spans = {row: [client for span in sorted(spans) for client in spans[span]]}
     pills: dict[Address, Box] = {}
