@@ -457,11 +457,11 @@ class SlideShow(QObject):
         if self.is_at_end:
             self.leave_end()
             return
-        self.other_answer.forget()
         story = self.detours.story
         if story and self.other_answer.is_paged and story.run.scene >= 0:
             self.detours.step(back=True)
             return
+        self.other_answer.forget()
         if self.detours.leave():
             return
         self._focus_own_side()
