@@ -11,6 +11,7 @@ from raftviz.ui.base.session.command_type import WindowCommand, always, obstacle
 from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
+from raftviz.ui.teaching.classes.plans import ClassPlans
 
 _CONDITIONAL = [c for c in COMMANDS if c.can is not always or c.says or c.checked or c.acts]
 """The commands whose menu entries can be disabled, have a check mark, or change their text."""
@@ -87,6 +88,8 @@ class CommandActions:
         """Return a sentence that says why a command cannot run now, or an empty text."""
         session = self._context.session.session
         obstacle = session.obstacle(*command.acts) if command.acts else ""
+        if obstacle and (show := self._context.get(ClassPlans).show) and show.detours.story:
+            obstacle = ""  # The action happens in a copy of the story's position.
         # Otherwise, the enabled commands would reveal crashes and partitions.
         if command.acts and session.spoilers.secrecy.viewpoint:
             obstacle = "a server waits for your decision"

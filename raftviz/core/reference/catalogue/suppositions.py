@@ -63,7 +63,7 @@ SUPPOSITIONS = {
     "commits: 3 * copies > 2 * servers and entryTerm == currentTerm": "a commit needs over two thirds",
     "commit_needs_all": "a commit needs all servers",
     "commit_any_term": "copies commit an old term's entry",
-    OF_PREVIOUS_TERM: "copies commit the previous term's entry",
+    OF_PREVIOUS_TERM: "copies commit what is exactly one term old",
     ON_ALL_SERVERS: "an old entry on all servers commits",
     "commits: copies > servers / 2 and myLastTerm == currentTerm":
         "one new entry lets old entries commit",

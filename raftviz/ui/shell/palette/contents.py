@@ -22,7 +22,7 @@ from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.view_commands import show_guides
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.another_rule import show_change
+from raftviz.ui.teaching.classes.what_if.another_rule import has_stage, show_change
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from raftviz.ui.teaching.home.controller import HomeController
@@ -47,7 +47,7 @@ def pasted_logs(typed: str) -> list[Passage]:
 def _slide_detours(context: AppContext) -> Detours | None:
     """Return the detours of the live slide that a class watches, or None."""
     show = context.get(ClassPlans).show
-    return show.detours if show and show.detours.is_presented() else None
+    return show.detours if show and has_stage(show) else None
 
 
 def _what_if_passage(change: str) -> Passage:

@@ -56,12 +56,9 @@ class CommandFeedback(QObject):
         self._is_listening = is_watched
         if is_watched:
             self._presenter.prompt.hide()
-        if show and command.id in _RULE_COMMANDS and show.detours.is_presented():
-            from raftviz.ui.teaching.classes.what_if.another_rule import rule_offers  # noqa: PLC0415 - rarely needed
-
-            show.detours.rest()
-            show.detours.offers_wanted.emit(rule_offers(show))
-        elif show and command.group in _CLUSTER_GROUPS and not show.shows_cluster:
+        if show and command.id in _RULE_COMMANDS and self._offer_rules():
+            return
+        if show and command.group in _CLUSTER_GROUPS and not show.shows_cluster:
             self._say(NO_CLUSTER, command.title)
         elif obstacle := obstacle_of(self._context.actions[command.id]):
             self._context.session.show_status(obstacle)
@@ -69,6 +66,17 @@ class CommandFeedback(QObject):
             self._run_visibly(command)
         else:
             command.run(self._context)
+
+    def _offer_rules(self) -> bool:
+        """Let the teacher choose another rule. Return False if the slide cannot show one."""
+        from raftviz.ui.teaching.classes.what_if import another_rule  # noqa: PLC0415 - rarely needed
+
+        show = self._plans.show
+        if show is None or not another_rule.has_stage(show):
+            return False
+        show.detours.rest()
+        show.detours.offers_wanted.emit(another_rule.rule_offers(show))
+        return True
 
     def _run_visibly(self, command: WindowCommand) -> None:
         before, self._has_answered = self._appearance(), False

@@ -14,7 +14,6 @@ from raftviz.core.reference.catalogue.suppositions import (
 )
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
@@ -88,7 +87,7 @@ class TestOnSlides:
         choose(person.window, ANOTHER_RULE, SUPPOSITIONS[LONGEST_LOG].capitalize())
         assert what_if_question(LONGEST_LOG) in projected(person)
         person.wait(25, frames=100)
-        assert person.window.controller.caption == stored_verdict([LONGEST_LOG]).headline
+        assert stored_verdict([LONGEST_LOG]).headline in person.window.controller.caption
         person.press("Esc")
         assert show.stop is stop
 
@@ -102,7 +101,7 @@ class TestOnSlides:
         show = present(person, "figure-8", 0)
         for change in (LONGEST_LOG, "no_no_op"):
             show_change(show.detours, change)
-            show.detours.perform(Crash(2))
+            press(person, "select-2", "crash")
             assert not person.session.moment.state.hosts[2].is_up
             assert person.session.moment.named_variants == (change,)
 

@@ -44,6 +44,12 @@ def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
     return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show))
 
 
+def has_stage(show: SlideShow) -> bool:
+    """Return whether the class watches a slide on which another cluster can appear."""
+    is_live = show.shown is not None and show.shown.has_cluster
+    return is_live and show.detours.is_presented() and not show.is_at_end
+
+
 def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
     """Return the changes that fit the slide, and a choice that leads to all changes by topic."""
     topics = [
@@ -92,9 +98,9 @@ def _story(change: str, verdict: Verdict) -> WhatIfStory:
         return WhatIfStory(played.run, _OPENING, f"{verdict.headline} {_RAFT_PROGRESSES}")
     answer, (changed, rafts) = verdict.main_answer, played.endings
     # The reason for an extension only repeats the question and the condition of the headline.
-    text = str(capitalized(answer.ending)) if answer.extension else answer.reason
-    changed = attrs.evolve(changed, title="With this rule", text=text)
-    return WhatIfStory(played.run, _OPENING, answer.headline, (changed, rafts))
+    outcome = answer.headline if answer.extension else f"{answer.headline} {answer.reason}"
+    changed = attrs.evolve(changed, title="With this rule", text=str(capitalized(answer.ending)))
+    return WhatIfStory(played.run, _OPENING, outcome, (changed, rafts))
 
 
 def _cluster_with(change: str) -> Detour:
