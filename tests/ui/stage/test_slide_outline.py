@@ -163,3 +163,10 @@ def test_no_vote_request_flies_before_elections_are_taught():
     assert stage_state(run.moment).cluster.flights
     early = Moment(run.history, run.branch, run.count, run.time_us, secrecy)
     assert not stage_state(early).cluster.flights
+
+
+def test_a_narrow_slide_shrinks_its_text_before_it_folds_an_entry(stage: Stage):
+    many = "; ".join(['request "book Ann" to S1 from C1; copy S1 -> S2'] * 5)
+    stage.resize(680, 580)
+    show_last(stage, slide_of(BOOKED, many))
+    assert stage.logs.grid.indexes == [1, 2, 3, 4, 5, 6]

@@ -72,6 +72,9 @@ _SMALL_TEXT, _LARGEST_TEXT = 1 / 26, 1 / 16
 _HEADING_LINE, _TERM_BESIDE, _MOST_SPARE = 1.5, 1.7, 1.5
 """The height of a line above the cards, and what a column can grow by: for a term, and to fill a slide."""
 
+_NARROW_SLIDE = 0.78
+"""If this keeps all commands visible, the text of a slide can shrink to this part of the least size."""
+
 _MOST_SLIDE_COLUMNS = 12
 """A slide folds longer logs instead of making its text even smaller."""
 
@@ -420,6 +423,8 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
     rows = len(table.rows)
     if needs := room.needs:
         across = room.width / needs.width_in(room.width, room.height, rows)
+        if _NARROW_SLIDE * room.least <= across < room.least:
+            return floor(across)
         return max(room.least, floor(min(across, needs.size_in(room.height, rows))))
     if room.is_slide:
         machine = _machine_width(table) if table.is_machine_topic or rows <= FEW_SERVERS else 0

@@ -225,7 +225,8 @@ def _with_need(
         old, new = count.missing
         need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
         if state.moment.secrecy.is_slide and not (old and new):
-            need = f"needs {counted(old or new or 0, 'old voter' if old else 'new voter')}"
+            voter = f"{more} {'old' if old else 'new'} voter".strip()
+            need = f"needs {counted(old or new or 0, voter)}"
     else:
         need = short = f"needs {count.missing[0]}{more}"
     separator = ", " if state.moment.secrecy.is_slide else " · "
