@@ -69,6 +69,7 @@ class SlideShow(QObject):
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()
         self.detours = Detours(context, lambda: is_presenting() and self.is_visible, self)
+        self.detours.choosing.connect(self._skip_playback)
         self.detours.left.connect(self._restore_view)
         self.detours.leaving_slide.connect(self._focus_own_side)
         self.detours.leaving_slide.connect(self.leave_end)
@@ -535,6 +536,10 @@ class SlideShow(QObject):
             self._arrive(shown, target)
         elif not shown.session.playback.playing:
             self._stop_playing()
+
+    def _skip_playback(self) -> None:
+        if self.shown is not None and self._target is not None:
+            self._arrive(self.shown, self._target)
 
     def _stop_playing(self) -> None:
         self._target, self._lessons.follower.is_paused = None, False

@@ -110,3 +110,11 @@ def test_a_presentation_without_slides_has_the_usual_buttons(person: Person) -> 
     assert not person.state.hosts[leader].is_up
     press(person, "present")
     assert not bar.isVisible()
+
+
+def test_a_question_during_a_playback_is_about_the_coming_stop(person: Person) -> None:
+    show = present(person, "figure-8", 0)
+    show.forward()
+    assert person.session.playback.playing
+    show.detours.offer_actions()
+    assert show.stop is show.shown.stops[1]

@@ -52,6 +52,8 @@ class Detours(QObject):
     begun = Signal()
     left = Signal()
     """Emitted when the teacher has returned to the slide."""
+    choosing = Signal()
+    """Emitted before the playback pauses for a choice of the teacher."""
     choice_wanted = Signal(int)
     """Emitted with the server for which the teacher wants to choose an action, or with 0 for all questions."""
     offers_wanted = Signal(object)
@@ -219,6 +221,7 @@ class Detours(QObject):
 
     def offer_actions(self, server: int = 0) -> None:
         """Show the position for which the teacher will choose an action. If there is none, say why."""
+        self.choosing.emit()
         self.rest()
         if obstacle := self.obstacle:
             self.refused.emit(obstacle)

@@ -17,7 +17,8 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
 def server_offers(detours: Detours, server: int, parent: QWidget) -> list[WhatIfOffer]:
     """Return what can happen to a server. The offers work as long as ``parent`` exists."""
-    moment, offers = detours.position, []
+    moment = detours.position
+    offers: list[WhatIfOffer] = []
     groups: dict[str, list[WhatIfOffer]] = {}
     for title, act, group in what_ifs(moment, server):
         if group and group not in groups:
