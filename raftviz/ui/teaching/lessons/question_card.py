@@ -157,8 +157,11 @@ class PredictCard(QuestionCard):
         truth = answer.correct.value if answer and answer.has_verdict else None
         right = [value for value in answers if question.is_part_of(value, truth)]
         poll = answer.poll if answer and answer.poll else Poll(())
+        note = ""
+        if on_slide and right and any(poll.hands) and question.kind != "several":
+            note = f"{poll.hands[[*answers].index(right[0])]} of {sum(poll.hands)} chose the right answer"
         self.result = PollResult(
-            answers, poll, self._theme, right, is_code=is_code, on_slide=on_slide
+            answers, poll, self._theme, right, is_code=is_code, on_slide=on_slide, note=note
         )
         self.marked.append(self.result)
         self.add(self.result)

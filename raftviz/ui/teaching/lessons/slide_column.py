@@ -81,12 +81,14 @@ class SlideColumn(QWidget):
 
 def shared_sizes(columns: Sequence[SlideColumn], room: QSize, largest: float) -> ColumnSizes:
     """Return the largest type size in which all columns fit, and the places that follow from it."""
-    scales = scales_from(largest)
-    for column in columns:
-        while scales[1:] and sum(column.heights(scales[0], room.width())) > room.height():
-            scales.pop(0)
-    heights = {column: column.heights(scales[0], room.width()) for column in columns}
-    longest = max((text + lower for text, lower in heights.values()), default=0)
-    above_sliders = (text for column, (text, _) in heights.items() if column.has_sliders)
-    margin = max(0, room.height() - longest) // 2
-    return ColumnSizes(scales[0], margin, max(above_sliders, default=0))
+    for scale in scales_from(largest):
+        heights = {column: column.heights(scale, room.width()) for column in columns}
+        # Sliders begin below the longest text at all their stops.
+        above = max((heights[column][0] for column in columns if column.has_sliders), default=0)
+        longest = max(
+            (above if column.has_sliders else text) + lower
+            for column, (text, lower) in heights.items()
+        )
+        if longest <= room.height():
+            break
+    return ColumnSizes(scale, max(0, room.height() - longest) // 2, above)

@@ -19,6 +19,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.teaching.classes.slide_list import SlideList
+from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.share import figure_painter
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.teaching.classes.class_votes import decide, finish_search
@@ -126,13 +127,14 @@ class TestPanels:
 
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestPoll:
-    def test_it_leaves_while_the_run_plays_to_its_answer(self, person: Person) -> None:
+    def test_it_stays_unmarked_while_the_run_plays_to_its_answer(self, person: Person) -> None:
         show = present(person, "figure-8", 0, 2)
         press(person, "present-next")
         QApplication.processEvents()
         assert person.session.playback.playing
         assert show.shown.stops[3].sentence in projected(person)
-        assert "Can Raft still lose it?" not in projected(person)
+        rows = [row for row in person.window.findChildren(AnswerRow) if row.isVisible()]
+        assert [row.is_right for row in rows] == [False] * 3
 
     def test_only_the_editor_announces_it(self, person: Person) -> None:
         present(person, "figure-8", 0)

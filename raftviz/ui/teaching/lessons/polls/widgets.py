@@ -149,6 +149,7 @@ class PollResult(QWidget):
         *,
         is_code: bool = False,
         on_slide: bool = False,
+        note: str = "",
     ) -> None:
         super().__init__()
         column = column_layout(self, margins=0, spacing=_ROW_GAP)
@@ -161,9 +162,6 @@ class PollResult(QWidget):
             row.show_result(theme, shares or [float(is_right)], is_right=is_right)
             self.rows.append(row)
             column.addWidget(row)
-        if poll.first is not None:
-            column.addWidget(
-                _Footer(text_label("first and second vote", tone="muted", wraps=False))
-            )
-        elif on_slide:
-            column.addWidget(_Footer())
+        note = "first and second vote" if poll.first else note
+        if on_slide or note:
+            column.addWidget(_Footer(text_label(note, tone="muted", wraps=False)))
