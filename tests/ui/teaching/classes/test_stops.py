@@ -39,8 +39,9 @@ def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
         seen.append(any(card.isVisible() for card in person.window.findChildren(PredictCard)))
         to_next_stop(person)
     assert seen == [False, False, True, True, False]
-    person.window.layouts.presenter.back()
-    assert show.shown.current_stop.name == "(d)"
+    for name in ("(e)", "(d)"):  # The first key leaves the end screen.
+        person.window.layouts.presenter.back()
+        assert show.shown.current_stop.name == name
 
 
 def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: SlideShow) -> None:
