@@ -13,7 +13,10 @@ from raftviz.core.sim.secrecy import Secrecy
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
 from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.theme.theme import PROJECTOR
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.model import figure_table
 from raftviz.ui.stage.logs.pieces import HeartbeatLook
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.widget import Stage
@@ -23,6 +26,7 @@ from tests.core.session.stories import played
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 LESSONS = Path(__file__).parents[3] / "lessons"
+FIGURES = sorted(LESSONS.glob("figure-*.plan.md"))
 
 BOOKED = 'elect S1 with S2 S3; request "book Ann" to S1 from C1; copy S1 -> S2 S3'
 
@@ -93,7 +97,21 @@ def assert_nothing_moves(stage: Stage, slide: Slide) -> None:
             assert first.setdefault((step, thing), place) == place, (slide.title, thing)
 
 
-@pytest.mark.parametrize("plan", sorted(LESSONS.glob("*.plan.md")), ids=lambda path: path.name)
+@pytest.mark.parametrize("plan", FIGURES, ids=lambda path: path.name)
+def test_a_shipped_figure_keeps_its_grid(plan: Path):
+    (slide,) = read_plan(plan.read_bytes()).slides
+    prepared, grids = result_of(preparing(slide, LESSONS, ())), set()
+    room = LogsRoom(870, 600, has_ring=False, is_slide=True)
+    for stop in prepared.stops:
+        prepared.restore(stop)
+        table = figure_table(stage_state(prepared.session.moment), prepared.labels)
+        grids.add(grid_for(table, room, longest_log(prepared)))
+    assert len(grids) == 1
+
+
+@pytest.mark.parametrize(
+    "plan", sorted({*LESSONS.glob("*.plan.md")} - {*FIGURES}), ids=lambda path: path.name
+)
 def test_nothing_moves_between_the_stops_of_a_shipped_slide(stage: Stage, plan: Path):
     for slide in read_plan(plan.read_bytes()).slides:
         assert_nothing_moves(stage, slide)
