@@ -284,11 +284,11 @@ class DecisionQuestion(Question):
 
     def is_offered(self, answer: float) -> bool:
         """Return whether the decision has this answer."""
-        return self.decision is None or answer in self.decision.answers
+        return self.decision is None or self.decision.is_possible(answer)
 
     def words(self, answer: float) -> str:
         """Return the text of an answer."""
-        if self.decision is None or answer not in self.decision.answers:
+        if self.decision is None or not self.decision.is_possible(answer):
             return f"{answer:g}"
         return str(decision_text.answer_text(self.decision, int(answer)))
 

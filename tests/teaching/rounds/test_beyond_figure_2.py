@@ -65,9 +65,22 @@ def test_entries_after_a_conflicting_snapshot_violate_log_matching() -> None:
     assert [violation.property for violation in session.checker.violations] == [LOG_MATCHING]
 
 
-def test_a_leader_cannot_choose_the_configuration_that_follows_its_commit() -> None:
+def test_no_question_lists_the_configuration_that_follows_a_commit() -> None:
     decision = situation_with(d.JOINT_ENOUGH_COPIES).decision
     assert max(decision.answers) == decision.server.log.last_index
+
+
+def test_a_scenario_can_commit_the_configuration_that_follows_a_commit() -> None:
+    situation = situation_with(d.JOINT_ENOUGH_COPIES)
+    me = situation.decision.server
+    play_move(situation.world, answering(situation.decision, me.log.last_index + 1))
+    assert situation.world.hosts[me.id].server.commit_index == me.log.last_index + 1
+
+
+def test_a_stored_answer_can_name_the_configuration_that_follows_a_commit() -> None:
+    drawn = situation_with(d.JOINT_ENOUGH_COPIES).as_round("members", 1)
+    question = LessonRun(read_lesson(round_lesson(drawn), "round")).current.question
+    assert question.is_offered(drawn.decision.server.log.last_index + 1)
 
 
 def test_a_test_does_not_call_joint_consensus_a_reduced_cluster() -> None:

@@ -53,7 +53,7 @@ class Decide(MessageAction):
                 f"{receiver} does not decide “{self.decision}” about this {kind}{others}"
             )
         decision = found[self.decision]
-        if self.answer not in decision.answers:
+        if not decision.is_possible(self.answer):
             if self.decision != DELETE and self.answer < decision.server.commit_index:
                 raise NoEffect(f"{receiver} has already committed entry {self.answer + 1}")
             raise NoEffect(f"the log of {receiver} has no entry {self.answer}")

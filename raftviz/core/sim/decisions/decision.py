@@ -143,6 +143,8 @@ class OpenDecision:
 
     - ``members`` is the configuration that the server uses.
     - ``right`` is Raft's answer. The answers in ``equal`` have the same effect, so they are right, too.
+    - ``unlisted`` are the entries that a leader appends only after its commit. No question lists them among
+      the ``answers``, but scenarios and stored work can name them.
     - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
@@ -164,6 +166,7 @@ class OpenDecision:
     safe_without_saving: Phrase = NOTHING_SAID
     execution: DueCommand | None = None
     read: WaitingRead | None = None
+    unlisted: tuple[int, ...] = ()
 
     @property
     def term(self) -> int:
@@ -175,6 +178,10 @@ class OpenDecision:
     def viewpoint(self) -> Viewpoint:
         """What a student can see while making this decision."""
         return Viewpoint(self.server.id, self.flight.id, self.name)
+
+    def is_possible(self, answer: float) -> bool:
+        """Return whether the server can follow an answer."""
+        return answer in self.answers or answer in self.unlisted
 
     def is_right(self, answer: int) -> bool:
         """Return whether an answer has the effect of Raft's answer."""

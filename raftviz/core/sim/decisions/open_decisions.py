@@ -316,9 +316,9 @@ class _Arrival:
 
     def _commit(self, case: Case, clause: Phrase, *, is_trivial: bool) -> OpenDecision:
         known, after = self._me.commit_index, self._raft.server
-        # A configuration that a leader appends because of this commit is not among the choices.
         log = self._me.log if isinstance(after.role, Leader) else after.log
-        answers = (*range(known + 1, log.last_index + 1), known)
+        last = max(log.last_index, after.commit_index)
+        answers = (*range(known + 1, last + 1), known)
         right, is_trivial = after.commit_index, is_trivial or len(answers) == 1
         flight = self._flight
         if isinstance(flight.message, AppendEntriesRequest):
@@ -336,6 +336,7 @@ class _Arrival:
             clause,
             is_trivial,
             safe_commit=safe,
+            unlisted=(*range(last + 1, after.log.last_index + 1),),
         )
 
     def _follower_commit(self, request: AppendEntriesRequest) -> OpenDecision:

@@ -117,9 +117,8 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
     if decision.name == d.KEEP and answer == d.YES:
         later = before.log.slice(after.log.snapshot_index + 1, before.log.last_index)
         after = after.with_log(after.log.append(later))
-    if (
-        decision.read and after is server
-    ):  # A response without news makes no leader check its reads.
+    if decision.read and after is server:
+        # A response without news makes no leader check its reads.
         answered = answer_reads(cluster, after)
         assert answered is not None
         after, sent = answered.server, (*sent, *answered.messages)
