@@ -37,11 +37,7 @@ def log_matching(context: CheckContext) -> Breach | None:
     entry is compared with the first entry that had the same index and term.
     """
     log, facts, unchanged = context.new.log, context.facts, context.last_common_index
-    if log.snapshot_term and context.old.log.term_at(log.snapshot_index) not in (
-        None,
-        0,
-        log.snapshot_term,
-    ):
+    if log.snapshot_term and _has_installed_conflicting_snapshot(context):
         # Entries that stay after a conflicting snapshot count as new.
         unchanged = min(unchanged, log.snapshot_index)
     previous = log.term_at(unchanged)
@@ -79,6 +75,16 @@ def log_matching(context: CheckContext) -> Breach | None:
             )
         previous = entry.term
     return None
+
+
+def _has_installed_conflicting_snapshot(context: CheckContext) -> bool:
+    """Return whether a simulated server's snapshot has replaced an entry of another term.
+
+    A recording can report a snapshot before it reports the deletion of the later entries, so it does not count.
+    """
+    log = context.new.log
+    replaced = context.old.log.term_at(log.snapshot_index)
+    return replaced not in (None, 0, log.snapshot_term) and not context.facts.history.is_recording
 
 
 def leader_completeness(context: CheckContext) -> Breach | None:

@@ -472,3 +472,13 @@ def test_an_old_recording_without_the_sent_snapshot_can_be_read() -> None:
     role = found.host(1).server.role
     assert isinstance(role, Leader)
     assert role.flow[2].in_flight == (3,)
+
+
+def test_a_conflicting_snapshot_can_be_reported_before_the_deletion_of_the_log() -> None:
+    found = read(
+        note("S1", log={"entries": [[1, 1, "x=1"], [2, 1, "x=2"], [3, 3, "x=3"]]}),
+        note("S1", 1, log={"snapshot_index": 2, "snapshot_term": 2}),
+        note("S1", 2, log={"from": 3, "entries": []}),
+    )
+
+    assert found.violated_properties == []
