@@ -117,6 +117,18 @@ def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
     assert names_in_exams <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
 
 
+@pytest.mark.parametrize(
+    ("lesson", "names"),
+    [
+        ("13-clients.md", {"lastApplied"}),
+        ("14-reads-with-read-index.md", {"lastApplied", "readIndex"}),
+    ],
+)
+def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
+    texts = (it.text for step in read_file(lesson_path(lesson)).steps for it in step.all(Prose))
+    assert names <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
+
+
 def test_a_slide_withholds_the_indexes_that_a_played_move_would_add(slides):
     assert "indexes" in prepared(slides[0]).session.moment.secrecy.withheld
 
