@@ -198,6 +198,14 @@ def test_each_group_has_other_answers_to_its_puzzles(puzzles) -> None:
 
 
 @pytest.mark.slow
+def test_with_a_seed_all_six_groups_have_other_answers_to_their_puzzles() -> None:
+    choices = ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1, source=ON_CLOCK)
+    for question in draw_exam(choices).questions:
+        keys = {tuple(part.answer for part in parts) for parts in question.parts}
+        assert len(keys) == MOST_GROUPS
+
+
+@pytest.mark.slow
 def test_all_groups_get_as_many_crashed_servers_and_impossible_logs(puzzles) -> None:
     for question in puzzles:
         cases = [

@@ -21,9 +21,12 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.system.generators import result_of
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.situation import Round
-from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.teaching.rounds.topics import BOXES, TOPICS
 from raftviz.tools.consequences.consequence import Consequence, find_consequence
 from raftviz.tools.consequences.future import harms_of
+
+FIGURE_2_TOPICS = tuple(id_ for id_, topic in TOPICS.items() if topic.place.box in BOXES)
+FURTHER_TOPICS = tuple(id_ for id_ in TOPICS if id_ not in FIGURE_2_TOPICS)
 
 
 class _RoundOnClock(Round):

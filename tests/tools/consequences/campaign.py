@@ -1,6 +1,7 @@
 """Check the sentences about many wrong answers: ``python -m tests.tools.consequences.campaign [COUNT [FIRST]]``.
 
-It answers COUNT rounds, and as many decisions in random runs with faults. FIRST is the first seed.
+It answers COUNT rounds, and as many decisions in random runs with faults, both for Figure 2 and for the
+further topics. FIRST is the first seed.
 """
 
 # ruff: noqa: T201 - the report
@@ -17,8 +18,8 @@ from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.system.generators import result_of
 from raftviz.teaching.rounds.round import draw_round
-from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
+from tests.teaching.rounds.campaign import FIGURE_2_TOPICS, FURTHER_TOPICS
 from tests.tools.consequences.sentence_check import judged_sentences
 
 MOST_MOVES = 25
@@ -31,9 +32,13 @@ def session_after(scenario):
     return session
 
 
-def round_decision(seed):
-    drawn = draw_round([*TOPICS][seed % len(TOPICS)], seed)
+def round_decision(seed, topics=FIGURE_2_TOPICS):
+    drawn = draw_round(topics[seed % len(topics)], seed)
     return session_after(drawn.scenario), drawn.decision
+
+
+def further_round_decision(seed):
+    return round_decision(seed, FURTHER_TOPICS)
 
 
 def random_scenario(chance):
@@ -54,7 +59,7 @@ def random_scenario(chance):
     return "\n".join(lines)
 
 
-def free_decision(seed):
+def free_decision(seed, topics=FIGURE_2_TOPICS):
     """Return a random run, and a decision that a student could take over at its end."""
     for attempt in count():
         chance = Random(f"{seed} {attempt}")
@@ -65,11 +70,15 @@ def free_decision(seed):
             for flight in world.flights.values()
             if flight.lost_us is None
             for decision in open_decisions(world, flight).values()
-            if not decision.is_trivial and wrong_answers(decision)
+            if decision.case.topic in topics and not decision.is_trivial and wrong_answers(decision)
         ]
         if decisions:
             return session, chance.choice(decisions)
     raise AssertionError
+
+
+def further_free_decision(seed):
+    return free_decision(seed, FURTHER_TOPICS)
 
 
 def wrong_answers(decision):
@@ -88,7 +97,12 @@ def judged(make_decision, seed):
 def main(amount=2000, first=0):
     total, false = 0, defaultdict(list)
     for seed in range(first, first + amount):
-        for make_decision in (round_decision, free_decision):
+        for make_decision in (
+            round_decision,
+            free_decision,
+            further_round_decision,
+            further_free_decision,
+        ):
             for sentence, is_true in judged(make_decision, seed):
                 total += 1
                 if not is_true:

@@ -3,7 +3,13 @@
 import pytest
 
 from raftviz.core.sim.decisions.decision import NO, YES
-from tests.tools.consequences.campaign import free_decision, judged, round_decision
+from tests.tools.consequences.campaign import (
+    free_decision,
+    further_free_decision,
+    further_round_decision,
+    judged,
+    round_decision,
+)
 from tests.tools.consequences.decisions import HEAD, consequence
 
 ONLY_NO_OPS = """partition S1 S2\ntimeout S1\nrun 100ms
@@ -15,6 +21,13 @@ timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
 @pytest.mark.parametrize("seed", range(60))
 @pytest.mark.parametrize("make_decision", [round_decision, free_decision])
 def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None:
+    assert [sentence for sentence, is_true in judged(make_decision, seed) if not is_true] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("make_decision", [further_round_decision, further_free_decision])
+def test_each_sentence_beyond_figure_2_is_true(make_decision, seed) -> None:
     assert [sentence for sentence, is_true in judged(make_decision, seed) if not is_true] == []
 
 

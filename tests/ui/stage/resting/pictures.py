@@ -14,7 +14,6 @@ from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.round import draw_round, tempting_answer
-from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.shell.command_actions import CommandActions
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent, versions_of
@@ -26,6 +25,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.teaching.decisions.played_consequence import of_decision
 from tests.random_runs import runs
+from tests.teaching.rounds.campaign import FIGURE_2_TOPICS
 from tests.ui.stage.resting.picture_check import SeenPicture
 
 _SIZE = 820, 530
@@ -67,7 +67,7 @@ def pictures_of_lesson(window, path) -> Iterator[SeenPicture]:
 
 
 def pictures_of_round(
-    number: int, draw=draw_round, write=round_lesson, topics=TOPICS
+    number: int, draw=draw_round, write=round_lesson, topics=FIGURE_2_TOPICS
 ) -> Iterator[SeenPicture]:
     """Yield the question, the right answer, and all scenes after the most tempting wrong answer."""
     topic = [*topics][number % len(topics)]

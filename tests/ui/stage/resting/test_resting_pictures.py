@@ -18,6 +18,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, still_window
 from tests.course import shipped_lessons
 from tests.random_runs import runs
+from tests.teaching.rounds.campaign import FURTHER_TOPICS
 from tests.ui.stage.resting.picture_check import faults
 from tests.ui.stage.resting.pictures import pictures_of_lesson, pictures_of_round
 
@@ -48,6 +49,11 @@ def test_each_resting_picture_of_a_lesson_shows_its_point(part):
 @pytest.mark.parametrize("first", range(0, runs(500, 3000), 100))
 def test_each_resting_picture_of_a_round_shows_its_point(first):
     check(seen for number in range(first, first + 100) for seen in pictures_of_round(number))
+
+
+def test_each_resting_picture_of_a_round_beyond_figure_2_shows_its_point():
+    numbers = range(runs(132, 800))
+    check(seen for number in numbers for seen in pictures_of_round(number, topics=FURTHER_TOPICS))
 
 
 def as_stored_test(drawn):
