@@ -116,6 +116,7 @@ class ClauseView(QWidget):
         self.is_writing = True
         self._write()
         self.field.setFocus()
+        self.field.line.selectAll()
 
     def _write(self) -> None:
         assert self.field is not None

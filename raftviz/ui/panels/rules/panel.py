@@ -140,6 +140,7 @@ class RulesView(View):
             self._judging.stop()
             self._server = None
         elif not was_seen:
+            self._context.session.pause()  # The page hides the stage and the play bar.
             self._judge()
         self._context.update_actions()
 

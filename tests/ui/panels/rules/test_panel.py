@@ -117,6 +117,14 @@ class TestChoosing:
 
     @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
+    def test_typing_replaces_the_prefilled_condition(self, person: Person) -> None:
+        open_menu(person, "half_of_votes_wins")
+        pick(person, WRITE)
+        QTest.keyClicks(QApplication.focusWidget(), "votes >= 4")
+        assert page(person).changes == ("wins: votes >= 4",)
+
+    @pytest.mark.slow
+    @pytest.mark.usefixtures("judged")
     def test_all_changes_can_be_undone(self, person: Person) -> None:
         choose(person, UNSAFE)
         write(person, "wins", "votes >")
@@ -275,6 +283,14 @@ class TestStory:
         choose(person, UNSAFE)
         click(page(person).buttons.beside)
         assert person.window.compare.showing
+
+    @pytest.mark.slow
+    def test_a_counterexample_pauses_when_the_page_covers_it(self, person: Person) -> None:
+        choose(person, UNSAFE)
+        click(page(person).buttons.play)
+        assert person.session.playback.playing
+        page(person)
+        assert not person.session.playback.playing
 
     @pytest.mark.slow
     def test_the_game_opens_a_whiteboard_with_the_rule(self, person: Person) -> None:
