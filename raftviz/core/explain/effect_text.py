@@ -376,8 +376,11 @@ class EffectText:
 
     def _commit(self) -> Phrase:
         servers, leader = self._servers_in(why.LEADER_COMMITS, "holders"), self._server
-        before = self._record.before
+        before, used = self._record.before, None
         if isinstance(before, Host) and not before.unknown:
+            used = leader.log.configuration_at(
+                max(leader.commit_index, before.server.log.last_index)
+            )
             # The event can append other members, so a voter of either list may have counted.
             old, new = self._members_of(before.server), self._members_of(leader)
             servers = frozenset({*filter(old.has_vote, servers), *filter(new.has_vote, servers)})
@@ -391,16 +394,22 @@ class EffectText:
             )
         if is_unusual(self._record, self._event_moment) or len(servers) < 2 or not last:
             return NOTHING_SAID
+        quorum = say("a <majority> ({servers})", servers=self._names(servers))
+        if used and used.outgoing and is_quorum(servers, used):
+            quorum = say(
+                "a <majority> of the old voters ({old}) and of the new voters ({new})",
+                old=self._names(servers.intersection(used.outgoing)),
+                new=self._names(servers.intersection(used.voters)),
+            )
         template = (
-            "It knows that a <majority> ({servers}) stores {last}"
-            "[, which is from the current <term> {term}]."
+            "It knows that {quorum} stores {last}[, which is from the current <term> {term}]."
         )
         if self._effect.entries[0].index < leader.commit_index:
             template += " This commits the entries before it, too."
         name = entries_words(last)
         if any(entry.text == last[0].text and entry != last[0] for entry in self._effect.entries):
             name = say("{index:entry}", index=leader.commit_index)
-        reason = self._say(template, servers=self._names(servers), last=name)
+        reason = self._say(template, quorum=quorum, last=name)
         # Without the term, nothing would say what is safe.
         is_safe = guarantees_hold(self._moment)
         return paragraph(reason, needing("terms", "This is safe.") if is_safe else "")

@@ -137,3 +137,8 @@ def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
     moment = board(TERM_2_TAKEN).moment
     caption = str(election_outlook(result_of(answers_at(moment)), moment))
     assert "S1 and S2 must time out more than once" in caption
+
+
+def test_a_joint_commit_names_both_majorities() -> None:
+    session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
+    assert "old voters (S1, S2 and S4) and of the new voters (S1 and S2)" in sentence(session)
