@@ -167,7 +167,7 @@ def _lost_at_obstacle(index: TimelineIndex, picture: TimelinePicture) -> Arrows:
 
 
 def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
-    """Yield a number above each dot that stands for several results."""
+    """Yield a number above each dot that stands for several results. Close dots share one number."""
     arrows, metrics = picture.arrows, QFontMetricsF(style.font)
     is_result = (arrows.kind == Kind.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)
     dots = Counter[float]()
@@ -175,10 +175,16 @@ def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
         last = next(reversed(dots), x)
         dots[last if x - last < 3 * style.unit else x] += 1
     top = picture.lanes.y(0) - 5 * style.unit - metrics.ascent()
-    for x, count in dots.items():
-        if count > 1:
-            wide = metrics.horizontalAdvance(str(count))
-            yield Word(str(count), Box(x - wide / 2, top, wide, metrics.ascent()))
+    room = metrics.horizontalAdvance(f"{dots.total()} ")
+    groups: list[list[float]] = []
+    for x in dots:
+        if not groups or x - groups[-1][-1] >= room:
+            groups.append([])
+        groups[-1].append(x)
+    for group in groups:
+        if (count := sum(dots[x] for x in group)) > len(group):
+            middle, wide = (group[0] + group[-1]) / 2, metrics.horizontalAdvance(str(count))
+            yield Word(str(count), Box(middle - wide / 2, top, wide, metrics.ascent()))
 
 
 def _above(word: Word, y: float, style: Style) -> Word:

@@ -98,6 +98,19 @@ def test_a_dot_for_several_results_shows_their_number() -> None:
     assert "7" in story_labels("pipelining", 0, 7)
 
 
+def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> None:
+    words = []
+    monkeypatch.setattr(
+        fixed_timeline.marker_painter, "paint_words", lambda *given: words.extend(given[1])
+    )
+    run = run_story(shipped_story("pipelining"), (7, 0))
+    timeline = FixedTimeline(run.history, run.branch, ms(100), ms(500))
+    width = style().gutter + 208 * style().unit  # The eight results are two units apart.
+    recorded(lambda painter: timeline.paint(painter, style(), width, 260))
+
+    assert [word.text for word in words if word.text.isdigit()] == ["8"]
+
+
 def test_each_slow_write_is_drawn() -> None:
     assert story_labels("slow-disk", 10, 0).count("writes to disk") == 3
 
