@@ -93,8 +93,9 @@ class StoryCurve(RunChart):
         self._times.setTicks([[(position, texts[position]) for position in labelled]])
         self._times.setHeight(self.fontMetrics().height() + 8)
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
+        runs = counted(points[0].runs, "run") if points else "several runs"
         self.caption.setText(
-            f"The {curve_label(self._controller.story)} in {counted(points[0].runs if points else 0, 'run')} "
+            f"The {curve_label(self._controller.story)} in {runs} "
             "of each setting. The dot is this run, the line is the median, and bars show the range."
             + (" At ×, some runs did not finish." if crosses else "")
         )

@@ -135,3 +135,7 @@ def test_the_dot_of_the_curve_is_the_shown_run(show):
     sheet = show(WITH_CURVE)
     dot = sheet.view.curve._marks.points()[0].pos()
     assert dot.y() == sheet.controller.result.numbers.values["leader"] / 1000
+
+
+def test_the_caption_counts_no_runs_before_the_first_results(show):
+    assert "in several runs of each setting" in show(WITH_CURVE).view.curve.caption.text()
