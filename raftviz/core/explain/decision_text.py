@@ -95,7 +95,7 @@ def verdict_title(decision: OpenDecision, answer: int) -> str:
 def verdict_text(decision: OpenDecision) -> Phrase:
     """Return Raft's answer and its reason, with the values of this decision."""
     return say(
-        "Raft would {deed}, because {reason}.",
+        "In Raft, you would {deed}, because {reason}.",
         deed=decision.deed(decision.right),
         reason=decision.reason(),
     )
@@ -272,7 +272,7 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
     if decision.execution:
         return _session_facts(decision.execution)
     if decision.read:
-        return _read_facts(decision.read, decision.flight.source)
+        return _read_facts(decision.read, decision.server, decision.flight.source)
     if decision.name == d.KEEP:
         request = decision.flight.message
         assert isinstance(request, messages.InstallSnapshotRequest)
@@ -297,20 +297,28 @@ def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
         serial=command.serial,
         client=due.owner(command.session_key),
     )
-    if not due.sessions:
-        return entry, say("Your table of sessions is empty.")
-    named = sorted(due.sessions, key=lambda key: key != command.session_key)[:_MOST_NAMED]
-    rows = (f"request {due.sessions[key]} of {due.owner(key)}" for key in sorted(named, key=abs))
-    more = ", and others" * (len(due.sessions) > len(named))
+    serials = {command.session_key: 0, **due.sessions}
+    named = sorted([*serials][:_MOST_NAMED], key=abs)
+    rows = (
+        f"request {serials[key]} of {due.owner(key)}"
+        if serials[key]
+        else f"no request of {due.owner(key)} yet"
+        for key in named
+    )
+    more = ", and others" * (len(serials) > len(named))
     return entry, say("Your table of sessions has {rows}.", rows=" and ".join(rows) + more)
 
 
-def _read_facts(read: d.WaitingRead, sender: int) -> tuple[Phrase, ...]:
+def _read_facts(read: d.WaitingRead, me: Server, sender: int) -> tuple[Phrase, ...]:
+    origin = ", where your log ended when it arrived" * (read.pending.index > me.commit_index)
+    term = me.log.term_at(read.applied)
     return (
         say(
-            "A read waits with the read index {index}. After this response, your last applied index is {applied}.",
+            "A read waits with the read index {index}{origin}. After this response, your last applied index is {applied}{term}.",
             index=read.pending.index,
+            origin=origin,
             applied=read.applied,
+            term=say(" (an entry of <term> {term})", term=term) if term else "",
         ),
         say(
             "So far, {servers} responded to requests that you sent after the read arrived.",

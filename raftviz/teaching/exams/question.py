@@ -25,6 +25,7 @@ from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation, UnfitError
 from raftviz.teaching.rounds.topics import TOPICS, QuestionForm
+from raftviz.teaching.rounds.wrong_rules import WRONG_RULES
 
 PARTS, PART_POINTS = 3, 3
 QUESTION_POINTS = PARTS * PART_POINTS
@@ -35,6 +36,7 @@ _PartsOfGroup = Annotated[
 ]
 
 _PAST_LEADERS = 5
+_FEWEST_TRAPS = 2
 _MOST_DRAWS = 200
 _DRAWS_FOR_VARIETY = 3
 """After this number of draws, a part can have the same numbers as another part."""
@@ -97,11 +99,22 @@ def recipe_situations(chance: Random, topic: str) -> list[DrawSituation]:
 
     acts: list[Recipe] = []
     holds_back: list[Recipe] = []
+    traps = [rule for rule in WRONG_RULES[topic] if rule.id in TOPICS[topic].form.traps]
+    refuted: dict[Recipe, set[str]] = {}
     for recipe in RECIPES[topic]:
         decision = RoundSituation(recipe, chance, past_leaders=1).decision
         (holds_back if decision.right == decision.answers[-1] else acts).append(recipe)
-    single, double = chance.sample((acts, holds_back), 2)
-    return [partial(draw, recipe) for recipe in (chance.choice(single), *chance.sample(double, 2))]
+        refuted[recipe] = {
+            rule.id
+            for rule in traps
+            if not decision.is_right(rule.answer(decision, recipe.servers))
+        }
+    while True:
+        single, double = chance.sample((acts, holds_back), 2)
+        recipes = chance.choice(single), *chance.sample(double, 2)
+        failing = {rule for recipe in recipes for rule in refuted[recipe]}
+        if len(failing) >= min(_FEWEST_TRAPS, len(traps)):
+            return [partial(draw, recipe) for recipe in recipes]
 
 
 CURRENT_SOURCE = ExamSource(recipe_situations, drawing_equal_puzzles)

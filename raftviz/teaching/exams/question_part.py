@@ -111,6 +111,8 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
     state, progress = [("currentTerm", str(me.current_term))], []
     if asked in (d.VOTE, d.SAVE):
         state.append(("votedFor", name(me.voted_for) if me.voted_for else "null"))
+    if asked == d.READ:
+        state.append(("entries in its log", str(me.log.last_index)))
     voters = role.granted if asked == d.LEAD and isinstance(role, Candidate) else ()
     if asked == d.COMMIT:
         state.append(("commitIndex", str(me.commit_index)))
@@ -147,18 +149,23 @@ def _further_state(decision: OpenDecision) -> dict[str, str]:
         serials = {due.command.session_key: 0, **due.sessions}
         sessions = sorted(f"{name(client)} = {last}" for client, last in serials.items())
         state = {"last serial number in each session": ",  ".join(sessions)}
-        for entry in decision.server.log.slice(due.index - 1, due.index - 1):
+        for entry in decision.server.log.slice_with_compacted(due.index - 1, due.index - 1):
             if entry.command:
                 state["previous entry"] = f"{entry.text} from {name(entry.command.client)}"
         return state
     if read := decision.read:
         return {
-            "readIndex of the waiting read": str(read.pending.index),
-            "lastApplied after this response": str(read.applied),
+            "commitIndex and lastApplied after this response": str(read.applied),
+            "term of the entry at this index": str(decision.server.log.term_at(read.applied)),
             "responses so far to requests sent after the read": _listed(read.confirmed) or "none",
         }
     if old := decision.members.outgoing:
-        return {"members": f"old = {_listed(old)};  new = {_listed(decision.members.voters)}"}
+        joint = max(
+            entry.index for entry in decision.server.log if entry.content == decision.members
+        )
+        return {
+            f"members in entry #{joint}": f"old = {_listed(old)};  new = {_listed(decision.members.voters)}"
+        }
     return {}
 
 

@@ -22,7 +22,7 @@ _COPIES = (
 )
 _SAVE = "A server must write before it responds only if currentTerm, votedFor or its log changes (Figure 2)."
 _ONCE = "A server executes a command only if its serial number is higher than the last one of the same client (§8)."
-_SNAPSHOT = "The entries after a snapshot stay only if the log has its last entry, with the same index and term (§7)."
+_SNAPSHOT = "Later entries stay only if the server's entry at lastIncludedIndex has the term lastIncludedTerm (§7)."
 _JOINT_VOTES = "A candidate needs a majority of the old and a majority of the new members (§6)."
 _JOINT_COPIES = "An entry needs a majority of the old and a majority of the new members (§6)."
 
@@ -53,9 +53,9 @@ RULES = {
     d.ALL_SAVED: _SAVE,
     d.NEW_REQUEST: _ONCE,
     d.REPEATED_REQUEST: _ONCE,
-    d.READ_CONFIRMED: "A leader answers once a majority has confirmed it after the read, and lastApplied ≥ readIndex (dissertation §6.4).",
+    d.READ_CONFIRMED: "A read needs a committed entry of the current term, and a majority for requests sent after the read (dissertation §6.4).",
     d.READ_UNCONFIRMED: "A majority must respond to requests that the leader sent after the read (§8).",
-    d.READ_BEHIND: "A leader must apply all entries up to readIndex before it answers (dissertation §6.4).",
+    d.READ_BEHIND: "A leader must commit an entry of its own term before it answers a read (dissertation §6.4).",
     d.SNAPSHOT_MATCHES: _SNAPSHOT,
     d.SNAPSHOT_CONFLICTS: _SNAPSHOT,
     d.JOINT_ENOUGH_VOTES: _JOINT_VOTES,
@@ -238,15 +238,18 @@ def _serial_numbers(due: d.DueCommand) -> str:
 
 
 def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
-    applied = _compared("lastApplied", read.applied, "readIndex", read.pending.index)
+    me = decision.server
+    terms = _compared("term", me.log.term_at(read.applied) or 0, "currentTerm", me.current_term)
     if decision.case is d.READ_BEHIND:
-        return f"{applied}."
-    sender, earlier = decision.flight.source, {decision.server.id, *read.confirmed}
+        return f"The last committed entry has {terms}."
+    sender, earlier = decision.flight.source, {me.id, *read.confirmed}
     if not read.is_fresh:
         return f"The request to {name(sender)} is older than the read. This leaves {_counted(earlier, servers)}."
     again = f"{name(sender)} counts only once. " * (sender in earlier)
     confirmed = f"{again}The leader counts {_counted({*earlier, sender}, servers)}"
-    return f"{confirmed}, and {applied}." if decision.right else f"{confirmed}."
+    return (
+        f"{confirmed}, and entry {read.applied} has {terms}." if decision.right else f"{confirmed}."
+    )
 
 
 def _snapshot(me: Server, request: messages.InstallSnapshotRequest) -> str:

@@ -31,6 +31,11 @@ _B_SERVES_Q = "elect b with a d; q asks b; copy b -> a d"
 _I_TAKE_OVER = f"begin a; p asks a; {_ALL_APPLY}; q asks a; copy a -> me c; elect me with a c"
 _A_SENDS_SNAPSHOT = "compact a; copy a -> me?"
 _A_COMPACTS = f"write a; copy a -> b c; {_A_SENDS_SNAPSHOT}"
+_A_RETURNS = "write a; copy a -> b c; compact a; reboot a; elect a with b c"
+_MINE_ARE_NEWER = "lead b; write b; elect me with a b c d; write me; write me; reboot me"
+_A_COMPACTS_OLD_ENTRY = (
+    "elect b with a c d; write b; copy b -> c d; copy b -> a up to +1; compact a; copy b -> a"
+)
 _MY_RESPONSE_IS_LATE = f"copy a -> me but hold response; copy a -> b c up to +1; {_A_SENDS_SNAPSHOT}; release; copy a -> c"
 _A_HAS_SNAPSHOT = "lead me; write me; copy me -> a c; copy me -> a; compact a"
 _A_TAKES_OVER = (
@@ -209,10 +214,10 @@ RECIPES = {
         Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"{_A_HAS_SNAPSHOT}; reboot me; elect me with a b c; {_A_TAKES_OVER}", servers=3),
         Recipe(d.KEEP, d.SNAPSHOT_MATCHES, f"{_A_HAS_SNAPSHOT}; write me; reboot me; elect me with a b c; {_A_TAKES_OVER}"),
         Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_TWO_OLD}; {_A_COMPACTS}", servers=3),
-        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_TWO_OLD}; copy a -> me; {_A_COMPACTS}"),
-        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead d; write d; write d; write d; copy d -> me; {_A_WINS}; {_A_COMPACTS}"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_TWO_OLD}; {_A_RETURNS} me from the start; copy a -> me?"),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"{_MINE_ARE_NEWER}; {_A_COMPACTS_OLD_ENTRY}; {_A_WINS} from the start; copy a -> me?"),
         Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead d; write d; copy d -> a; write d; write d; copy d -> me; {_A_WINS}; copy a -> me; {_A_COMPACTS}"),
-        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead me; write me; write me; write me; reboot me; elect a; {_A_WINS}; write a; {_A_COMPACTS}", servers=3),
+        Recipe(d.KEEP, d.SNAPSHOT_CONFLICTS, f"lead me; write me; write me; write me; reboot me; elect a; {_A_WINS}; write a; {_A_RETURNS} from the start; copy a -> me?", servers=3),
     ),
     "members": (
         Recipe(d.LEAD, d.JOINT_ENOUGH_VOTES, "lead a; members a -> me a b; copy a -> me; elect me with c; reach me -> a?"),

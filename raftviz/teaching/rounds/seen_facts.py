@@ -44,6 +44,7 @@ class SeenFacts:
         elif isinstance(message, InstallSnapshotRequest):
             index, term = message.last_included_index, message.last_included_term
         self.length_gap, self.log_term_gap = index - me.log.last_index, term - me.log.last_term
+        self.named_entry_term = me.log.term_at(index)
         role = me.role if isinstance(me.role, Candidate) else Candidate(frozenset())
         self.votes, self.refusals = {*role.granted}, {*role.refused}
         self.is_repeated_vote = self.sender in role.granted

@@ -32,12 +32,14 @@ class RulePlace:
 class QuestionForm:
     """The heading and the task of an exam's questions about a rule. Neither names the rule.
 
-    If ``asked`` is empty, each part asks for the decision of its recipe.
+    If ``asked`` is empty, each part asks for the decision of its recipe. ``traps`` are ids of wrong rules
+    that are right in most cases. At least two of them lose points in each question.
     """
 
     title: str
     task: str
     asked: str = ""
+    traps: tuple[str, ...] = ()
 
 
 @attrs.frozen
@@ -134,7 +136,8 @@ _TOPICS = (
         RulePlace(_CLIENTS, "", ("clients",)),
         QuestionForm(
             "Applying a command",
-            "A server with client sessions applies a committed entry. Decide whether its state machine executes the command.",
+            "A server with client sessions applies a committed entry. Does it execute the command? (“append x A” adds the letter A to x.)",
+            traps=("equal-command-skipped", "one-serial-for-all", "only-leader-skips"),
         ),
     ),
     Topic(
@@ -143,6 +146,7 @@ _TOPICS = (
         QuestionForm(
             "Answering a read",
             "A leader uses ReadIndex, and a read is waiting. Decide whether the leader answers it after this response.",
+            traps=("old-responses-confirm", "majority-suffices", "whole-log-applied"),
         ),
     ),
     Topic(
@@ -151,6 +155,7 @@ _TOPICS = (
         QuestionForm(
             "Installing a snapshot",
             "A server receives a complete snapshot, and installs it. Give the entries that stay in its log, or write “none”.",
+            traps=("snapshot-and-last-term", "entry-and-message-term"),
         ),
     ),
     Topic(
@@ -159,6 +164,7 @@ _TOPICS = (
         QuestionForm(
             "Changing the members",
             "A server in joint consensus receives a response. Decide how it reacts while it uses the members shown.",
+            traps=("old-majority", "new-majority"),
         ),
     ),
 )  # fmt: skip

@@ -131,6 +131,7 @@ _RULES: dict[str, dict[str, tuple[str, Callable[[SeenFacts], int], str]]] = {
         "always-discard": ("Discard your whole log for every snapshot.", lambda _: False, "snapshot_clears_log"),
         "always-keep": ("Always keep the entries after a snapshot.", lambda _: True, ""),
         "snapshot-and-last-term": ("Compare the last term of the snapshot with the term of your last entry.", lambda seen: seen.log_term_gap == 0, ""),
+        "entry-and-message-term": ("Compare your entry at the snapshot's last index with the term of the message.", lambda seen: seen.named_entry_term == seen.me.current_term + seen.term_gap, ""),
         "discard-for-new-term": ("Discard your log exactly if the message's term is higher.", lambda seen: seen.term_gap == 0, ""),
     },
     "members": {

@@ -63,7 +63,7 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
         )
     if not decision.execution:
         return (
-            f"Your entry {harm.index} now follows entries that its leader never had, which violates Log Matching.",
+            f"You kept entry {harm.index}, but the snapshot replaced the entry before it, which violates Log Matching.",
             "Your log contains nothing that conflicts with the snapshot.",
         )
     command = decision.execution.command.text

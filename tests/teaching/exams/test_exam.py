@@ -15,6 +15,7 @@ from raftviz.teaching.exams.question import (
     ExamQuestion,
     _draw_part,
     _orders,
+    recipe_situations,
 )
 from raftviz.teaching.exams.question_part import ExamPart, Given
 from raftviz.teaching.exams.reasons import RULES
@@ -22,6 +23,7 @@ from raftviz.teaching.puzzles.kinds import OCCUR
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.situation import RoundSituation
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS
+from raftviz.teaching.rounds.wrong_rules import WRONG_RULES
 
 ON_CLOCK = source_of_edition(1)
 
@@ -33,21 +35,21 @@ def solve(given: Given) -> object:
         sessions = dict(re.findall(r"(C\d) = (\d+)", shown["last serial number in each session"]))
         return int(shown["serial number"]) > int(sessions[given.sender])
     if given.decision == "read":
-        index, applied, responses = (text for _, text in given.further)
+        _, term, responses = (text for _, text in given.further)
         counted = {given.server, *re.findall(r"S\d", responses)}
         if shown["request sent"] == "after the read":
             counted.add(given.sender)
-        return 2 * len(counted) > given.servers and int(applied) >= int(index)
+        return 2 * len(counted) > given.servers and term == shown["currentTerm"]
     if given.decision == "keep":
         index = int(shown["lastIncludedIndex"])
         later = ", ".join(map(str, range(index + 1, len(given.log) + 1)))
         return later if given.log[index - 1] == int(shown["lastIncludedTerm"]) else "none"
-    return solve_joint(given, shown) if "members" in shown else solve_figure_2(given)
+    return solve_joint(given, shown) if given.further else solve_figure_2(given)
 
 
 def solve_joint(given: Given, shown: dict[str, str]) -> object:
     def is_enough(servers: set[str]) -> bool:
-        groups = ({*re.findall(r"S\d", text)} for text in shown["members"].split(";"))
+        groups = ({*re.findall(r"S\d", text)} for text in given.further[0][1].split(";"))
         return all(2 * len(servers & group) > len(group) for group in groups)
 
     assert shown["term"] == shown["currentTerm"]
@@ -140,6 +142,37 @@ def part_of_each_recipe(topic: str) -> list[ExamPart]:
 def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str) -> None:
     for part in part_of_each_recipe(topic):
         assert part.answer == solve(part.given), part
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
+def test_two_plausible_wrong_rules_lose_points_in_each_question(topic: str) -> None:
+    traps = [rule for rule in WRONG_RULES[topic] if rule.id in TOPICS[topic].form.traps]
+    for seed in range(15):
+        parts = [draw() for draw in recipe_situations(Random(seed), topic)]
+        failing = {
+            rule.id
+            for rule in traps
+            for decision, world in parts
+            if not decision.is_right(rule.answer(decision, len(world.hosts)))
+        }
+        assert len(failing) >= 2, seed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["clients", "reads", "snapshots"])
+def test_all_parts_of_a_topic_name_the_same_values(topic: str) -> None:
+    givens = [part.given for part in part_of_each_recipe(topic)]
+    assert len({(*dict(given.state + given.further + given.fields),) for given in givens}) == 1
+
+
+@pytest.mark.slow
+def test_the_two_terms_of_a_snapshot_s_message_do_not_tell_the_answer() -> None:
+    parts = [(dict(part.given.fields), part.answer) for part in part_of_each_recipe("snapshots")]
+    cases = {
+        (shown["term"] == shown["lastIncludedTerm"], answer == "none") for shown, answer in parts
+    }
+    assert len(cases) == 4
 
 
 @pytest.mark.slow

@@ -397,7 +397,7 @@ def is_not_stale(run):
     return not is_stale(run)
 
 
-@says("Your entry <number> now follows entries that its leader never had, .*")
+@says("You kept entry <number>, but the snapshot replaced the entry before it, .*")
 def follows_other_entries(run, index):
     old, new = run.decision.server.log, run.servers[run.me].log
     return new[index] == old[index] and new.term_at(index - 1) != old.term_at(index - 1)

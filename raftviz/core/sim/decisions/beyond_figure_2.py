@@ -82,9 +82,14 @@ def about_read(
     elif is_quorum(counted, members):
         right, case = NO, d.READ_BEHIND
         template = "the read index was {index}, but {you} had not applied {index:entry} yet"
+        if after.log.term_at(after.commit_index) != me.current_term:
+            template = (
+                "{you} had not yet committed an entry of {your} own <term>, and so could not know "
+                "which entries were committed"
+            )
     else:
         right, case, template = NO, d.READ_UNCONFIRMED, "only {leadership}"
-    clause = say(template, leadership=leadership, you=YOU, index=pending.index)
+    clause = say(template, leadership=leadership, you=YOU, your=YOUR, index=pending.index)
     yield OpenDecision(d.READ, flight, me, members, (YES, NO), right, case, clause, read=read)
 
 

@@ -90,7 +90,7 @@ _DEEDS = {
     LEAD: ("stay a <candidate>", "become the <leader>"),
     STEP_DOWN: ("stay the <leader>", "step down"),
     SAVE: ("respond at once", "wait for the disk before responding"),
-    EXECUTE: ("skip the command", "execute the command"),
+    EXECUTE: ("skip the command and use the stored response", "execute the command"),
     READ: ("let the read wait", "answer the read"),
     KEEP: ("discard the whole log", "keep the entries after the snapshot"),
 }

@@ -389,12 +389,14 @@ class _Arrival:
         else:
             has_older = after.log.term_at(known + 1) != self._term
             case = d.OWN_TERM_ON_TOP if has_older else d.ENOUGH_COPIES
+            copies = "a <majority> ({holders})"
+            if self._members.outgoing:
+                copies = "a <majority> of both the old and the new voters (it was on {holders})"
             clause = say(
-                "{stored:entry} was the last entry on a <majority>{of_both} ({holders}), and it was from "
+                "{stored:entry} was the last entry on {copies}, and it was from "
                 "{your} own <term> {term}",
-                of_both=" of the old and of the new voters" * bool(self._members.outgoing),
                 stored=stored,
-                holders=holders(stored),
+                copies=say(copies, holders=holders(stored)),
                 your=YOUR,
                 term=self._term,
             )

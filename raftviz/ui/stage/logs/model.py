@@ -338,6 +338,11 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         if server == you:
             has_commits = "commits" in details and viewpoint.decision != "vote"
             body = _body(state, host, me.commit_index if has_commits else None)
+        elif has_confirmed(host):
+            # The follower has the entries of the leader's snapshot, but perhaps no snapshot.
+            body = msgspec.structs.replace(body, unknown=frozenset({"entries"}))
+        elif log.snapshot_index:
+            body = msgspec.structs.replace(body, state=f"term {log.snapshot_term}")
         if has_indexes and has_confirmed(host):
             pointers = (("match_index", log.last_index),)
         if has_indexes and server in next_index:

@@ -6,10 +6,12 @@ import attrs
 from PySide6.QtCore import QLocale, QRectF, QSizeF
 from PySide6.QtGui import QPainter
 
+from raftviz.core.sim.decisions.decision import SAVE
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.teaching.exams.exam import Exam, group_name
 from raftviz.teaching.exams.exam_file import exam_data, exam_path, is_saved_in, key_path
 from raftviz.teaching.exams.question import PART_POINTS, PARTS, QUESTION_POINTS
+from raftviz.teaching.exams.question_part import ExamPart
 from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.teaching.exams.paper import CENTER, RIGHT, TOP, Paper
 from raftviz.ui.teaching.exams.part_painter import paint_part
@@ -23,21 +25,12 @@ _TALLEST_PART, _PART_GAP = 190, 15
 _BLOCKS_PER_PAGE = 2
 """A question adapts its height to the paper, so all papers have the same page breaks."""
 
-_INSTRUCTIONS = (
-    (
-        "Each part is a separate situation: it shows one server and the next message that it receives, or the logs "
-        "of all servers. Give your decision, and explain it in one or two sentences."
-    ),
-    (
-        f"Each part is worth {PART_POINTS} points: 1 for the decision, 1 for the rule of Raft that determines it, and 1 "
-        "for naming the given values that decide."
-    ),
-    (
-        "The servers follow Figure 2 of the Raft paper, {extensions}. The number of servers includes the leader. "
-        "The term, vote and log shown are already on the server's disk."
-    ),
-    "Each tile is one log entry, and shows the entry's term: t3 means term 3. Log indexes start at 1.",
+_TASK = "Each part is a separate situation: it shows {shown}. Give your decision, and explain it in one or two sentences."
+_POINTS = (
+    f"Each part is worth {PART_POINTS} points: 1 for the decision, 1 for the rule of Raft that determines it, and 1 "
+    "for naming the given values that decide."
 )
+_TILES = "Each tile is one log entry, and shows the entry's term: t3 means term 3. Log indexes start at 1."
 _SCORING = (
     "1 point for the decision, as marked.",
     "1 point for stating the rule, in any words. The section of the Raft paper is not required.",
@@ -81,11 +74,22 @@ class ExamSheet:
 
     @property
     def instructions(self) -> list[str]:
-        """What the first page tells the students."""
+        """What the first page tells the students. It explains only what their sheet has."""
+        parts = [part for question in self.exam.questions for part in question.parts[self.group]]
+        givens = [part.given for part in parts if isinstance(part, ExamPart)]
+        has_puzzles = len(givens) < len(parts)
+        shown = ["one server and what it handles next"] * bool(givens)
+        shown += ["the logs of all servers"] * has_puzzles
         extensions = "without extensions"
         if self.exam.has_extensions:
             extensions = "and the extension that a question names"
-        return [text.format(extensions=extensions) for text in _INSTRUCTIONS]
+        rules = f"The servers follow Figure 2 of the Raft paper, {extensions}."
+        if any(given.servers for given in givens):
+            rules += " The number of servers includes the leader."
+        if any(given.decision == SAVE for given in givens):
+            rules += " The term, vote and log shown are already on the server's disk."
+        has_tiles = has_puzzles or any(given.log is not None for given in givens)
+        return [_TASK.format(shown=", or ".join(shown)), _POINTS, rules, *[_TILES] * has_tiles]
 
     def question_boxes(self, page: int) -> dict[int, QRectF]:
         """Return the area of each question on a page, by its index."""

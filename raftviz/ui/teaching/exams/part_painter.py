@@ -68,22 +68,24 @@ def _paint_given(paper: Paper, left: float, y: float, given: Given) -> None:
     elif given.progress:
         lines.append(f"matchIndex:  {_listed(given.progress)}")
     is_crowded = len(lines) > 1 and given.log is not None
-    spacing, gap = (14, 3) if is_crowded else (_TEXT_LINE, 8)
+    spacing, above_log, below_log, height = (
+        (14, 5, 3, 38) if is_crowded else (_TEXT_LINE, -2, 8, 46)
+    )
     y += spacing
     for line in lines:
         paper.text(QRectF(left, y, _PICTURE, _TEXT_LINE), line, 12)
         y += spacing
     if given.log is not None:
         rows = printed_rows({RowHead(given.server, "log"): Log.of_terms(*given.log)})
-        y = paper.pieces(left, y - 2, rows)
-    _paint_message(paper, QRectF(left, y + gap, _PICTURE, 46), given)
+        y = paper.pieces(left, y + above_log, rows)
+    _paint_message(paper, QRectF(left, y + below_log, _PICTURE, height), given)
 
 
 def _paint_message(paper: Paper, box: QRectF, given: Given) -> None:
     paper.frame(box, 0.7, 6)
-    title = QRectF(box.left() + 7, box.top() + 5, box.width() - 14, _FIELD_HEIGHT)
+    title = QRectF(box.left() + 7, box.center().y() - 18, box.width() - 14, _FIELD_HEIGHT)
     paper.text(
-        QRectF(title.left(), title.bottom() + 1, title.width(), _TEXT_LINE),
+        QRectF(title.left(), box.bottom() - _FIELD_HEIGHT, title.width(), _TEXT_LINE),
         _listed(given.fields),
         12,
     )
