@@ -174,8 +174,14 @@ class _Conflict:
             f"same #{self.index}, different #{self.index - 1}",
             sorted(self.violation.servers),
         )
+        # If a snapshot hides one of the different entries, mark the entry that follows it.
+        hidden = [
+            (server, self.index)
+            for server in servers
+            if self.hosts[server].server.log.snapshot_index == self.index - 1
+        ]
         return Harm(
-            tiles=self._filled((server, self.index - 1) for server in servers),
+            tiles=self._filled(hidden or [(server, self.index - 1) for server in servers]),
             notes=tuple([(server, words) for server in servers]),
         )
 

@@ -99,21 +99,22 @@ def recipe_situations(chance: Random, topic: str) -> list[DrawSituation]:
 
     acts: list[Recipe] = []
     holds_back: list[Recipe] = []
-    traps = [rule for rule in WRONG_RULES[topic] if rule.id in TOPICS[topic].form.traps]
+    traps = {*TOPICS[topic].form.traps}
     refuted: dict[Recipe, set[str]] = {}
     for recipe in RECIPES[topic]:
         decision = RoundSituation(recipe, chance, past_leaders=1).decision
         (holds_back if decision.right == decision.answers[-1] else acts).append(recipe)
         refuted[recipe] = {
             rule.id
-            for rule in traps
-            if not decision.is_right(rule.answer(decision, recipe.servers))
+            for rule in WRONG_RULES[topic]
+            if traps and not decision.is_right(rule.answer(decision, recipe.servers))
         }
     while True:
         single, double = chance.sample((acts, holds_back), 2)
         recipes = chance.choice(single), *chance.sample(double, 2)
-        failing = {rule for recipe in recipes for rule in refuted[recipe]}
-        if len(failing) >= min(_FEWEST_TRAPS, len(traps)):
+        first, second, third = (refuted[recipe] for recipe in recipes)
+        failing = traps & (first | second | third)
+        if not traps or (second != third and len(failing) >= _FEWEST_TRAPS):
             return [partial(draw, recipe) for recipe in recipes]
 
 

@@ -94,3 +94,15 @@ def test_a_wrongly_skipped_entry_is_marked() -> None:
     session.seek(session.end_of(session.branch))
     harm = harm_at(session.moment, session.checker.violations)
     assert harm.tiles == {(decision.server.id, decision.execution.index)}
+
+
+def test_an_entry_that_stays_after_a_conflicting_snapshot_is_marked() -> None:
+    drawn = situation_with(d.SNAPSHOT_CONFLICTS).as_round("snapshots", 1)
+    session, me = session_of(drawn), drawn.decision.server
+    session.dispatch(answering(drawn.decision, d.YES))
+    session.seek(session.end_of(session.branch))
+    assert harm_at(session.moment, session.checker.violations).tiles == {(me.id, me.log.last_index)}
+
+
+def test_the_read_of_a_new_leader_waits_for_an_entry_of_its_term() -> None:
+    assert "entry of your own term" in str(situation_with(d.READ_BEHIND).decision.reason())

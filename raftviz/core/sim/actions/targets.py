@@ -24,7 +24,7 @@ KIND_WORDS: dict[str, str] = {
     "TimeoutNow": "request to start an election",
     "AppendEntries": "AppendEntries request",
     "AppendEntriesResponse": "AppendEntries response",
-    "InstallSnapshot": "part of a snapshot",
+    "InstallSnapshot": "snapshot message",
     "InstallSnapshotResponse": "InstallSnapshot response",
     "ReadIndex": "read index request",
     "ReadIndexResponse": "read index response",

@@ -40,7 +40,12 @@ def names_in_questions(boxes):
         (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=1)).questions
         for part in question.parts[0]:
             given = part.given
-            texts = (given.message, *dict(given.state), *dict(given.fields), part.rule, part.reason)
+            texts = (
+                given.message,
+                *dict(given.state + given.fields + given.further),
+                part.rule,
+                part.reason,
+            )
             names.update(PAPER_NAME.findall(" ".join(texts)))
             if given.progress:
                 names.add("matchIndex")
@@ -107,7 +112,7 @@ def test_the_second_class_introduces_the_names_of_the_further_topics(names_in_ex
     slides = read_plan(lesson_path("second-class.plan.md").read_bytes()).slides
     texts = (text for slide in slides for text in read_choices(slide.stops).sentences.values())
     further = names_in_questions(FURTHER_BOXES) - names_in_exams
-    assert {"readIndex"} < further <= {*PAPER_NAME.findall(" ".join(texts))}
+    assert {"lastApplied"} < further <= {*PAPER_NAME.findall(" ".join(texts))}
 
 
 def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
