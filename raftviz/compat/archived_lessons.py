@@ -1,6 +1,6 @@
 """The lessons of earlier releases, whose files store the name of a lesson instead of its text.
 
-The archives are in ``assets/progress``. They never change, and no further archive is needed.
+The archives are in ``assets/progress``. They never change.
 """
 
 from functools import cache, lru_cache
@@ -11,7 +11,7 @@ from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary, name_of
 
 ARCHIVED = ("first", "second", "third", "fourth", "fifth")
-"""The editions whose lessons are in ``assets/progress``, the oldest first."""
+"""The editions that stored files name, the oldest first. A sixth archive serves only ``{stops} current``."""
 
 
 def first_edition(name: str, step: str = "") -> tuple[str, str] | None:
@@ -21,7 +21,7 @@ def first_edition(name: str, step: str = "") -> tuple[str, str] | None:
 
 @lru_cache(maxsize=64)
 def linked_lesson(edition: str, name: str, step: str) -> tuple[str, str] | None:
-    """Return the name and text of a linked lesson in the first or last edition, or None.
+    """Return the name and text of a linked lesson in an archived edition, or None.
 
     The parts of a split lesson share an earlier name. Then ``step`` chooses the part.
     """
@@ -47,7 +47,7 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
 
 @cache
 def archived_text(edition: str, name: str) -> str:
-    """Return the text of a lesson in an edition of ``ARCHIVED``, or an empty text."""
+    """Return the text of a lesson in an archived edition, or an empty text."""
     files = _files("lessons", edition).items()
     return next((text for file, text in files if name_of(Path(file)) == name), "")
 

@@ -1,7 +1,7 @@
 """Find the lesson for which a plan of an earlier release has chosen its stops.
 
 Such a plan only links to the lesson. It names an edition, as in ``{stops} edition 4``. Otherwise, numbered stops
-belong to the second edition, and named stops to the fifth.
+belong to the second edition, and named stops to the fifth. ``{stops} current`` can belong to the sixth.
 """
 
 import re
@@ -18,6 +18,14 @@ _OF_NUMBERED_STOPS = 2
 def without_edition(heading: str) -> str:
     """Return the words after ``{stops}`` without the edition."""
     return _EDITION.sub("", heading)
+
+
+def text_of_current_stops(link: str) -> str:
+    """Return the text of a linked lesson in the sixth edition, or an empty text if that lacks it or its step."""
+    name, _, step = link.partition("#")
+    _, text = linked_lesson("sixth", name, step) or ("", "")
+    lacks_step = text and step and lesson_summary(Path(name), text).ids.step_index(step) is None
+    return "" if lacks_step else text
 
 
 def text_of_stops(link: str, heading: str, stops: Collection[str]) -> str:

@@ -20,9 +20,8 @@ from raftviz.teaching.lessons.slides.class_plan import (
     Slide,
     lesson_directive,
 )
-from raftviz.teaching.lessons.slides.embedded_files import (
-    homework_lesson,
-    is_of_raftviz,
+from raftviz.teaching.lessons.slides.embedded_files import homework_lesson, is_of_raftviz
+from raftviz.teaching.lessons.slides.lesson_copies import (
     lesson_files,
     with_lesson,
     with_lessons_of_stops,

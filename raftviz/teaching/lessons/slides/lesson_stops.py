@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.embedded_files import (
     embedded_lesson,
     homework_lesson,
+    lesson_before_update,
     lesson_of_stops,
 )
 from raftviz.teaching.lessons.slides.prepared_slide import (
@@ -38,7 +39,7 @@ from raftviz.teaching.lessons.slides.stop_choices import (
     unknown_stops,
 )
 from raftviz.teaching.lessons.slides.stop_names import PAUSE, named_stops
-from raftviz.teaching.lessons.source import LessonText, errors_of
+from raftviz.teaching.lessons.source import LessonSource, LessonText, errors_of
 
 
 def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:
@@ -47,12 +48,42 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
     embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
-    text = LessonText.read(
+    source = (
         slider_lesson(slide)
         or embedded
         or lesson_of_stops(slide)
         or catalog.find_lesson(name, folders, step)
     )
+    return (yield from preparing_best_edition(slide, source))
+
+
+def preparing_best_edition(
+    slide: Slide, source: LessonSource
+) -> Generator[None, None, PreparedSlide]:
+    """Prepare a slide with this lesson, or with the archived one if that restores named stops and loses none."""
+    prepared = yield from _preparing(slide, source)
+    archived = lesson_before_update(slide, source)
+    if archived and (missing := (yield from _missing_names(slide, prepared))):
+        earlier = yield from _preparing(slide, archived)
+        if (yield from _missing_names(slide, earlier)) < missing:
+            return earlier
+    return prepared
+
+
+def _missing_names(slide: Slide, prepared: PreparedSlide) -> Generator[None, None, set[str]]:
+    """Return the names in ``{stops}`` that the prepared slide lacks. Simulate only until all are found."""
+    rehearsal, missing = prepared.rehearsal, read_choices(slide.stops).names
+    assert rehearsal is not None
+    while True:
+        for stop in rehearsal.all_stops:
+            missing -= {stop.name, stop.numbered_name}
+        if not (missing and rehearsal.find_more_stops()):
+            return missing
+        yield
+
+
+def _preparing(slide: Slide, source: LessonSource) -> Generator[None, None, PreparedSlide]:
+    text, step = LessonText.read(source), slide.lesson.partition("#")[2]
     with errors_of(text.source):
         lesson = text.parse_with_pictures()
         at = lesson.ids.step_index(step)

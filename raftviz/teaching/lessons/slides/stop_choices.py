@@ -31,7 +31,7 @@ class StopChoices:
     sentences: Mapping[str, str] = attrs.field(factory=dict)
     removed: frozenset[str] = frozenset()
     is_current: bool = False
-    """Whether the stops belong to the linked lesson as it is now, however it has changed."""
+    """Whether the stops belong to the linked lesson as it is now, unless an update has removed some of them."""
     shows_other_answer: bool = False
     """Whether the effects of a wrong answer follow the right answer, even if no votes were entered."""
 

@@ -170,7 +170,7 @@ class ClassPlans(QObject):
 
     def _replace(self, slides: Sequence["Slide"], number: int, title: str) -> None:
         from raftviz.teaching.lessons.slides.class_plan import ClassPlan, read_plan
-        from raftviz.teaching.lessons.slides.embedded_files import with_lessons_of_stops
+        from raftviz.teaching.lessons.slides.lesson_copies import with_lessons_of_stops
 
         old = self.plan or ClassPlan(_NEW_TITLE, ())
         is_shipped = self.path is not None and self.path not in self._own_path()
@@ -196,7 +196,7 @@ class ClassPlans(QObject):
     def save_as(self, path: Path) -> None:
         """Save the plan to another file, and continue with this file. Copy the files that the plan needs."""
         from raftviz.teaching.lessons.slides.class_plan import read_plan
-        from raftviz.teaching.lessons.slides.embedded_files import with_lessons_of_stops
+        from raftviz.teaching.lessons.slides.lesson_copies import with_lessons_of_stops
         from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
 
         assert self.plan is not None

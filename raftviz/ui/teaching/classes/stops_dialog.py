@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QDialogButtonBox, QLabel, QListWidget, QListWidget
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.slides.class_plan import Slide
-from raftviz.teaching.lessons.slides.embedded_files import can_take_lesson, with_lesson
+from raftviz.teaching.lessons.slides.lesson_copies import can_take_lesson, with_lesson
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError, Stop
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices, read_choices
 from raftviz.teaching.lessons.slides.stop_pages import StopPage, pages_by_stop

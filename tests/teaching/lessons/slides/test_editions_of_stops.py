@@ -11,7 +11,8 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.catalog import find_lesson, shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import read_plan
-from raftviz.teaching.lessons.slides.embedded_files import lesson_of_stops, with_lessons_of_stops
+from raftviz.teaching.lessons.slides.embedded_files import lesson_of_stops
+from raftviz.teaching.lessons.slides.lesson_copies import with_lessons_of_stops
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_choices import read_choices
 
@@ -115,3 +116,47 @@ def test_a_slide_whose_lesson_cannot_be_found_is_saved_as_it_is(name):
 def test_the_included_plans_show_todays_lessons():
     for path in shipped_folder().glob("*.plan.md"):
         assert not any(map(lesson_of_stops, read_plan(path.read_bytes()).slides)), path.name
+
+
+@pytest.mark.slow
+def test_the_current_stops_of_the_included_plans_need_no_archive():
+    for path in shipped_folder().glob("*.plan.md"):
+        for slide in read_plan(path.read_bytes()).slides:
+            if slide.lesson and read_choices(slide.stops).is_current:
+                assert result_of(preparing(slide, None, ())).text.path, slide.lesson
+
+
+@pytest.mark.slow
+class TestCurrentStopsOfARewrittenLesson:
+    REMOVED, ADDED = "sending-the-request-again retry", "sending-the-request-again S1 stops"
+    TYPO = "sending-the-request-again strat"
+
+    @staticmethod
+    def plan(*names, link="clients#sending-the-request-again", start="1 min"):
+        lines = "".join(f"  {name}: Mine.\n" for name in names)
+        slide = f"- {start}: [B](lesson:{link})\n  ```{{stops}} current\n{lines}  ```\n"
+        return read_plan(f"---\ntitle: A\n---\n{slide}".encode())
+
+    @pytest.mark.parametrize("names", [[REMOVED], [REMOVED, TYPO], ["sending-the-request-again 7"]])
+    def test_a_removed_stop_selects_the_archive(self, names):
+        assert shown_text(self.plan(*names).slides[0]) == archived_text("sixth", "clients")
+
+    @pytest.mark.parametrize("names", [[ADDED], [TYPO], [ADDED, REMOVED], ["no-such-step start"]])
+    def test_other_stops_keep_the_installed_lesson(self, names):
+        prepared = result_of(preparing(self.plan(*names).slides[0], None, ()))
+        assert prepared.text.path == find_lesson("clients")
+
+    def test_a_link_to_a_new_step_keeps_the_installed_lesson(self):
+        (slide,) = self.plan(self.REMOVED, link="clients#find-the-cure").slides
+        assert result_of(preparing(slide, None, ())).text.path == find_lesson("clients")
+
+    @pytest.mark.parametrize("start", ["1 min", "1 point"])
+    def test_saving_copies_the_archived_lesson(self, start):
+        (slide,) = packed(self.plan(self.REMOVED, start=start), None, ()).slides
+        assert shown_text(slide) == archived_text("sixth", "clients")
+
+    def test_a_teachers_lesson_of_the_same_name_stays(self, tmp_path):
+        own = tmp_path / "reads.md"
+        own.write_bytes(b"---\ntitle: A\n---\n# Mine\n\nA text.\n")
+        (slide,) = self.plan("a-stale-read 1", link="reads").slides
+        assert result_of(preparing(slide, tmp_path, ())).text.path == own
