@@ -1,10 +1,13 @@
 """Puts the buttons for unplanned questions below a slide, in the size of its text."""
 
+from PySide6.QtCore import QPoint, QRect
+
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks
 from raftviz.ui.teaching.lessons.controller import LessonController
 
@@ -27,6 +30,9 @@ class ProjectedBar(WhatIfBar):
         """Replaces the status bar, which a presentation hides."""
         self._column.insertWidget(0, self.status)
         self._clear_status()
+        policy = self._row.sizePolicy()
+        policy.setRetainSizeWhenHidden(True)
+        self._row.setSizePolicy(policy)
         window.places.add_footer(self)
         self._follow_text()
         self._watch_sides()
@@ -53,6 +59,19 @@ class ProjectedBar(WhatIfBar):
         if text and text.hides_picture:  # The teacher needs the picture to choose an action.
             self._detours.begin()
         super()._offer_for(server)
+
+    def _place(self, card: ChoiceCard) -> None:
+        """Cover the text of the slide, so that the picture keeps its place and its size."""
+        window = self._window
+        bar = QRect(self.mapTo(window, QPoint()), self.size())
+        room = QRect(bar)
+        if window.places.column.isVisible():
+            room.setTopLeft(window.places.column.mapTo(window, QPoint()))
+        elif window.below_stage.isVisible():
+            room.setTop(window.below_stage.mapTo(window, QPoint()).y())
+        height = card.fit(room.size(), window.headline.font().pointSizeF())
+        room.setTop(min(room.top(), bar.bottom() + 1 - height))
+        card.setGeometry(room)
 
     def _follow_text(self) -> None:
         sheet = (

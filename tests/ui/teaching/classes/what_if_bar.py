@@ -22,7 +22,7 @@ def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
 def offered(widget: QWidget) -> list[QPushButton]:
     """Return the buttons with which the teacher chooses an action."""
     rows = (bar.choices for bar in widget.window().findChildren(WhatIfBar) if bar.isVisible())
-    return [button for row in rows if row for button in row.findChildren(QPushButton)]
+    return [button for row in rows if row for button in row.buttons]
 
 
 def choose(widget: QWidget, *titles: str) -> None:

@@ -5,6 +5,7 @@ from functools import partial
 
 import attrs
 
+from raftviz.core.explain.bug_text import title_of
 from raftviz.core.reference.catalogue import SECTIONS, ClauseSection, place_of
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, what_if_question
 from raftviz.core.session.detour import Detour
@@ -26,6 +27,7 @@ from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
 ANOTHER_RULE, ALL_RULES = "Another rule…", "All rules…"
 
+_LABEL = "Rule"
 _OPENING = "Here is another cluster, whose servers follow this rule."
 _RAFT_PROGRESSES = "With Raft's rule, the same cluster makes progress."
 
@@ -41,7 +43,7 @@ _SECRECY = Secrecy(details=USUAL_DETAILS - {"bugs"}, withheld=frozenset({"indexe
 
 def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
     """Return the question that leads to the changed rules."""
-    return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show))
+    return WhatIfOffer(ANOTHER_RULE, partial(rule_offers, show), label=_LABEL)
 
 
 def has_stage(show: SlideShow) -> bool:
@@ -53,7 +55,9 @@ def has_stage(show: SlideShow) -> bool:
 def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
     """Return the changes that fit the slide, and a choice that leads to all changes by topic."""
     topics = [
-        WhatIfOffer(f"{section.title}…", partial(_offers, show.detours, _changes_in(section)))
+        WhatIfOffer(
+            f"{section.title}…", partial(_offers, show.detours, _changes_in(section)), label=_LABEL
+        )
         for section in SECTIONS
     ]
     likely = likely_changes(show.shown) if show.shown else []
@@ -67,7 +71,11 @@ def _changes_in(section: ClauseSection) -> list[str]:
 
 def _offers(detours: Detours, changes: Iterable[str]) -> list[WhatIfOffer]:
     return [
-        WhatIfOffer(str(capitalized(SUPPOSITIONS[change])), partial(show_change, detours, change))
+        WhatIfOffer(
+            str(capitalized(SUPPOSITIONS[change])),
+            partial(show_change, detours, change),
+            keywords=title_of(change),
+        )
         for change in changes
     ]
 

@@ -3,7 +3,8 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSize, Qt, QTimer, Signal
+from PySide6.QtGui import QHideEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.detour import Detour
@@ -17,11 +18,13 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.choice_row import ChoiceRow
+from raftviz.ui.teaching.classes.what_if.another_rule import another_rule
+from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, cluster_offers, server_offers
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
-from raftviz.ui.teaching.classes.what_if.questions import QUESTIONS
+from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
+from raftviz.ui.teaching.classes.what_if.other_runs import lost_message, other_size
 
 NO_CLUSTER = "This slide has no cluster on which you could try something."
 
@@ -40,11 +43,12 @@ class WhatIfBar(QWidget):
         assert show is not None
         self._context, self._show = context, show
         keep = context.actions["add-slide"].trigger
+        key = context.actions["what-if"].shortcut().toString()
         turn = context.get(CompareController).turn
         rows: tuple[tuple[str, str, Callable[[], object], str], ...] = (
             (
                 "what-if",
-                "What if…",
+                f"What if…  ({key})" if key else "What if…",
                 lambda: detours.offer_actions(0),
                 "Answer a question of the class. The slide does not change.",
             ),
@@ -65,12 +69,12 @@ class WhatIfBar(QWidget):
         for button in self.buttons.values():
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # The digits of a poll need the focus.
         self._row, self._modes = FlowRow(*self.buttons.values(), *more, spacing=4), context.modes
-        self.choices: ChoiceRow | None = None
+        self.choices: ChoiceCard | None = None
         """While the teacher chooses an action, these buttons replace the others."""
         self._column = column_layout(self, self._row, margins=0, spacing=2)
         detours.choice_wanted.connect(self._offer_for)
         detours.offers_wanted.connect(self._offer)
-        for moved in (context.session.state_changed, show.slide_shown):
+        for moved in (context.session.state_changed, show.slide_shown, show.ended):
             moved.connect(self._end_choice)
         ServerClicks(detours, stage, self)
         detours.changed.connect(self._show_answers)
@@ -97,11 +101,17 @@ class WhatIfBar(QWidget):
         elif server:
             self._offer(server_offers(self._detours, server, self))
         else:
-            offers = [offer for ask in QUESTIONS if (offer := ask(self._context, self._show))]
-            has_sliders = slide.run and slide.run.current.story and not self._detours.current
-            self._offer(
-                offers if has_sliders else [*offers, WhatIfOffer("An action…", self._actions)]
-            )
+            self._offer(self._questions())
+
+    def _questions(self) -> list[WhatIfOffer]:
+        """Return the usual questions of a class. Each has the same digit on all slides."""
+        context, show, slide = self._context, self._show, self._show.shown
+        has_sliders = slide and slide.run and slide.run.current.story and not self._detours.current
+        offers = [ask(context, show) for ask in (lost_message, another_rule, other_size)]
+        offers.append(WhatIfOffer("An action…", self._actions, not has_sliders, label=""))
+        if answer := show.other_answer.offer(show.visible_slide):
+            offers.append(answer)
+        return offers
 
     def _actions(self) -> list[WhatIfOffer]:
         reveal = self._detours.toggle_answer
@@ -114,34 +124,51 @@ class WhatIfBar(QWidget):
     @guarded
     def _offer(self, offers: Sequence[WhatIfOffer]) -> None:
         if self._is_used:
-            row = ChoiceRow(offers, self._choose)
-            self._show_choices(row)
-            self._modes.enter(Mode(BACK, lambda: self.choices is row, self._return), has_hint=True)
+            card = ChoiceCard(offers, OfferSearch(self._questions), self.window())
+            card.changed.connect(self._fit_choices)
+            card.finished.connect(self._end_choice)
+            self._show_choices(card)
+            self._modes.enter(Mode(BACK, lambda: self.choices is card, self._return), has_hint=True)
 
     def _return(self) -> None:
         self._end_choice()
         self._detours.leave()
-
-    def _choose(self, offer: WhatIfOffer) -> None:
-        self._end_choice()
-        if following := offer.choose():
-            self._offer(following)
 
     @guarded
     def _end_choice(self) -> None:
         if self.choices:
             self._show_choices(None)
 
-    def _show_choices(self, row: ChoiceRow | None) -> None:
+    def _show_choices(self, card: ChoiceCard | None) -> None:
         if self.choices:
             self.choices.hide()
             self.choices.deleteLater()
-        self.choices = row
-        self._row.setVisible(row is None)
-        if row:
-            self._column.addWidget(row)
-            row.show()
+        self.choices = card
+        self._row.setVisible(card is None)
         self.choices_changed.emit()
+        if card:
+            self._place(card)
+            card.show()
+            QTimer.singleShot(0, self, self._fit_choices)  # A detour can still move the text.
+
+    def _place(self, card: ChoiceCard) -> None:
+        self._column.addWidget(card)
+        room = QSize(self.width(), self.width() // 2)
+        card.setFixedHeight(card.fit(room, self.font().pointSizeF()))
+
+    @guarded
+    def _fit_choices(self) -> None:
+        if self.choices:
+            self._place(self.choices)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        if event.size().width() != event.oldSize().width():
+            self._fit_choices()
+
+    @guarded
+    def hideEvent(self, event: QHideEvent) -> None:  # noqa: ARG002
+        self._end_choice()
 
     @guarded
     def _show_answers(self) -> None:

@@ -45,7 +45,7 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
         WhatIfOffer(word, partial(_show_cluster, context, show, servers))
         for servers, word in enumerate(_SIZES, 1)
     ]
-    return WhatIfOffer("Cluster size…", lambda: sizes)
+    return WhatIfOffer("Cluster size…", lambda: sizes, keywords="only number of servers")
 
 
 def _secrecy(context: AppContext, show: SlideShow) -> Secrecy:
@@ -98,7 +98,7 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] |
         show.detours.refused.emit(NO_MESSAGE)
         return None
     others.sort(key=lambda offer: offer.title)
-    more = [WhatIfOffer("Another…", lambda: others)] if others else []
+    more = [WhatIfOffer("Another…", lambda: others, label="Lost message")] if others else []
     return [*nearest.values(), *more]
 
 

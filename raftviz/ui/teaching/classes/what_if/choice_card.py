@@ -1,0 +1,170 @@
+"""The numbered choices of *What if…*. A menu would cover the picture."""
+
+import re
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
+from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
+from PySide6.QtWidgets import QApplication, QFrame, QWidget
+
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, WrappingButton
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
+from raftviz.ui.teaching.lessons.page_zoom import scales_from
+
+HINT = "Type a digit, or words to search."
+IMPOSSIBLE = "“{}” is not possible here."
+NOTHING_FOUND = "raftviz has no such rule, message or action."
+ONLY_SIMILAR = "No choice has all these words. These are similar:"
+
+_DIGITS = "123456789"
+_KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)
+_OF_COMMANDS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
+_MARGIN, _GAP = 8, 4
+_MOST_LETTERS = 120
+
+
+class ChoiceCard(QFrame):
+    """While the card is visible, it takes all digits and letters, so that they reach neither a poll nor a command."""
+
+    changed = Signal()
+    """Emitted when the card has other contents, and needs ``fit``."""
+    finished = Signal()
+    """Emitted before a choice acts."""
+
+    def __init__(self, offers: Sequence[WhatIfOffer], search: OfferSearch, parent: QWidget) -> None:
+        super().__init__(parent)
+        self.setProperty("card", "true")
+        self._search, self._typed = search, ""
+        self._lists = [offers]
+        """The lists that the teacher has opened. Backspace returns to the previous one."""
+        self.offers: dict[str, WhatIfOffer] = {}
+        self.buttons: list[WrappingButton] = []
+        self.heading = text_label(tone="accent")
+        self.heading.setParent(self)
+        self._type("")
+
+    def fit(self, room: QSize, points: float) -> int:
+        """Use the largest type, up to ``points``, in which the choices fit. Return the height that they need."""
+        height = 0
+        for scale in scales_from(1.0):
+            sheet = (
+                f"QPushButton, QLabel {{ font-size: {scale * points}pt; }}"
+                "QPushButton { text-align: left; padding: 1px 10px; }"
+            )
+            if sheet != self.styleSheet():
+                self.setStyleSheet(sheet)
+            height = self._arrange(room.width(), is_column=2 * room.height() > room.width())
+            if height <= room.height():
+                break
+        return height
+
+    def _arrange(self, width: int, *, is_column: bool) -> int:
+        room, x, y, bottom = width - 2 * _MARGIN, 0, _MARGIN, 0
+        for part in (self.heading, *self.buttons):
+            part.ensurePolished()
+            natural = part.fontMetrics().horizontalAdvance(part.text()) + BUTTON_PADDING_PX
+            part.resize(room if is_column else min(room, natural), part.height())
+            part.setText(part.text())  # A hidden button would wrap its text only when it appears.
+            is_label = part is self.heading
+            height = part.heightForWidth(part.width()) if is_label else part.sizeHint().height()
+            if x + part.width() > room:
+                x, y = 0, bottom + _GAP
+            part.setGeometry(_MARGIN + x, y, part.width(), height)
+            x, bottom = x + part.width() + _GAP, max(bottom, y + height)
+        return bottom + _MARGIN
+
+    def _type(self, typed: str) -> None:
+        self._typed = typed = typed[:_MOST_LETTERS]
+        if not typed:
+            self._list(self._lists[-1], HINT)
+            return
+        found, is_exact = self._search.find(typed)
+        note = ONLY_SIMILAR if found else NOTHING_FOUND
+        self._list(found, f"Search: {typed}" if is_exact else f"Search: {typed}\n{note}")
+
+    def _list(self, offers: Sequence[WhatIfOffer], heading: str) -> None:
+        self.offers = dict(zip(_DIGITS, offers, strict=False))
+        if rest := offers[len(_DIGITS) :]:
+            self.offers["0"] = WhatIfOffer("More…", lambda: rest)
+        for button in self.buttons:
+            button.hide()
+            button.deleteLater()
+        self.buttons = [
+            self._button(f"{digit}\xa0\xa0{offer.title}", offer)
+            for digit, offer in self.offers.items()
+        ]
+        self.buttons.append(self._button("Cancel", WhatIfOffer("Cancel", lambda: None)))
+        self._say(heading)
+
+    def _say(self, heading: str) -> None:
+        self.heading.setText(heading)
+        self.changed.emit()
+
+    def _button(self, text: str, offer: WhatIfOffer) -> WrappingButton:
+        button = WrappingButton(text)
+        button.setParent(self)
+        button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        button.setEnabled(offer.is_possible)
+        button.clicked.connect(lambda _=False: self._choose(offer))
+        button.show()
+        return button
+
+    def _choose(self, offer: WhatIfOffer | None) -> None:
+        if offer is None:
+            return
+        if not offer.is_possible:
+            self._say(IMPOSSIBLE.format(offer.name))
+        elif not offer.is_group:
+            self.finished.emit()
+            offer.choose()
+        elif following := offer.choose():
+            self._lists.append(following)
+            self._type("")
+        else:
+            self.finished.emit()
+
+    def _go_back(self) -> None:
+        if not self._typed and len(self._lists) > 1:
+            self._lists.pop()
+        self._type(self._typed[:-1])
+
+    def _effect_of(self, event: QKeyEvent) -> Callable[[], None] | None:
+        text, typed = event.text(), self._typed
+        if event.key() == Qt.Key.Key_Backspace:
+            return self._go_back
+        if typed and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            return partial(self._choose, self.offers.get("1"))
+        # In “only 2 copies” and in “S2”, the digit belongs to the words.
+        if text.isdecimal() and not re.search(r"( |\b[Ss])$", typed):
+            return partial(self._choose, None if event.isAutoRepeat() else self.offers.get(text))
+        if text.isalpha() or (typed and text and text.isprintable()):
+            return partial(self._type, typed + text)
+        return None
+
+    @guarded
+    def showEvent(self, event: QShowEvent) -> None:  # noqa: ARG002
+        if application := QApplication.instance():
+            application.installEventFilter(self)
+
+    @guarded
+    def hideEvent(self, event: QHideEvent) -> None:  # noqa: ARG002
+        self._search.close()
+        if application := QApplication.instance():
+            application.removeEventFilter(self)
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        if not isinstance(event, QKeyEvent) or event.type() not in _KEY_EVENTS:
+            return False
+        has_dialog = QApplication.activeModalWidget() or QApplication.activePopupWidget()
+        effect = self._effect_of(event)
+        if has_dialog or effect is None or event.modifiers() & _OF_COMMANDS:
+            return False
+        if event.type() == QEvent.Type.KeyPress:
+            effect()
+        event.accept()
+        return True
