@@ -260,7 +260,12 @@ def steps_down(run, server):
 # Logs
 
 
-@says("<servers> (?:deletes?|loses) <words>")
+@says("<servers> deletes? <words> despite (?:(?:his|her|the) ticket|their tickets)")
+def delete_sold(run, servers, words):
+    return delete(run, servers, words) and all(map(run.confirmers, re.split(", | and ", words)))
+
+
+@says("<servers> (?:deletes?|loses) (?!.* despite )<words>")
 def delete(run, servers, words):
     return all(names(words, run.deleted(server)) for server in servers)
 
@@ -299,9 +304,9 @@ def responds(run, server):
     return any(f.source == server and isinstance(f.message, ClientResponse) for f in arrived)
 
 
-@says("<server> gives <words> (?:his|her|the) ticket")
-def gives_ticket(run, server, passenger):
-    return server in run.confirmers(passenger)
+@says("<server> gives <words> (?:(?:his|her|the) ticket|their tickets)")
+def gives_tickets(run, server, passengers):
+    return all(server in run.confirmers(one) for one in re.split(", | and ", passengers))
 
 
 # Endings

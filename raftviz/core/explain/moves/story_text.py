@@ -1,11 +1,11 @@
 """Tell a move of a story in plain words, such as “S2 copies Bob to S3, and commits”."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.effects import Effect, effects_since, holders, merged
 from raftviz.core.explain.moves.titles import move_title
-from raftviz.core.explain.receipts import receipt_in
+from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in
 from raftviz.core.explain.visible_harm import entry_name, ticket_words
 from raftviz.core.session.milestones import MilestoneKind, deleted_entries
 from raftviz.core.sim.actions import types as acts
@@ -89,11 +89,19 @@ def entry_names(entries: tuple[Entry, ...]) -> str:
     return listed(named) if len(named) <= _MOST_NAMED else f"{len(entries):,} entries"
 
 
+def _tickets(passengers: Sequence[str]) -> str:
+    return "their tickets" if passengers[1:] else ticket_words(passengers[0])
+
+
 def _request(request: acts.Request) -> _Clause:
     server = names(map(int, request.targets))
     if passenger := passenger_of(request.command):
         return passenger, f"books at {server}"
     return "a client", f"asks {server} how many seats are booked"
+
+
+def _deletion(effect: Effect, what: str) -> _Clause:
+    return names(effect.servers), f"{'delete' if effect.servers[1:] else 'deletes'} {what}"
 
 
 def _is_in_earlier_term(record: Record, win: Effect) -> bool:
@@ -113,10 +121,18 @@ class _StoryTeller:
             for effect in effects_since(before.count, after)
             if not (effect.kind in _TOLD_BY_ANSWER and after.branch[effect.number].has(DECIDED))
         )
+        self._receipts = {
+            number: receipt
+            for number, _ in self._records
+            if (receipt := receipt_in(after.branch, number))
+        }
 
     def clauses(self, opening: str) -> Iterator[_Clause]:
-        """Yield the action, and then its effects in the order of their events."""
+        """Yield the action, the loss of sold seats, and then the other effects in the order of their events."""
         yield from [(opening, "")] if opening else self._action()
+        for deletion in self._of_kind(MilestoneKind.OVERWRITE):
+            if sold := [*filter(None, map(self._ticket_holder, deletion.entries))]:
+                yield _deletion(deletion, f"{listed(sold)} despite {_tickets(sold)}")
         for server, host in self._before.state.hosts.items():
             old, new = host.server, self._after.state.hosts[server].server
             if new.current_term < old.current_term:
@@ -213,8 +229,8 @@ class _StoryTeller:
                 yield servers, f"{verb} for {name(effect.source)}"
             case MilestoneKind.COPY:
                 yield name(effect.source), f"copies {entries} to {servers}"
-            case MilestoneKind.OVERWRITE:
-                yield servers, f"{'delete' if effect.servers[1:] else 'deletes'} {entries}"
+            case MilestoneKind.OVERWRITE if unsold := self._without_ticket(effect.entries):
+                yield _deletion(effect, entry_names(unsold))
             case MilestoneKind.COMMIT if self._leads(effect):
                 copied = [copy.entries[-1] for copy in self._of_kind(MilestoneKind.COPY)]
                 yield servers, "commits" if effect.entries[-1] in copied else f"commits {entries}"
@@ -223,6 +239,14 @@ class _StoryTeller:
                 having = holders(effect.entries[0], self._after, self._after.count)
                 same = having.intersection(effect.servers) or {*effect.servers}
                 yield names(same), f"{'commit' if len(same) > 1 else 'commits'} {entries}"
+
+    def _ticket_holder(self, entry: Entry) -> str:
+        """Return the passenger who had a ticket for an entry before the move, or an empty text."""
+        receipt = receipt_for(self._before, entry.command) if entry.command else None
+        return receipt.passenger if receipt and receipt.entry == entry else ""
+
+    def _without_ticket(self, entries: tuple[Entry, ...]) -> tuple[Entry, ...]:
+        return tuple(entry for entry in entries if not self._ticket_holder(entry))
 
     def _leads(self, effect: Effect) -> bool:
         host = self._after.branch[effect.number].after
@@ -242,12 +266,18 @@ class _StoryTeller:
             for voter in vote.servers
         } | ({win.source} - {0})
 
-    def _response(self, number: int) -> Iterator[_Clause]:
+    def _responder(self, receipt: Receipt) -> str:
         branch = self._after.branch
-        if receipt := receipt_in(branch, number):
-            server = name(branch[branch[number].cause].part)
-            if passenger := passenger_of(receipt.command.text):
-                yield server, f"gives {passenger} {ticket_words(passenger)}"
+        return name(branch[branch[receipt.number].cause].part)
+
+    def _response(self, number: int) -> Iterator[_Clause]:
+        """Tell the response that a client gets in an event. The tickets of one server share a clause."""
+        if receipt := self._receipts.get(number):
+            server = self._responder(receipt)
+            if receipt.passenger:
+                own = (it for it in self._receipts.values() if self._responder(it) == server)
+                passengers = [*dict.fromkeys(it.passenger for it in own if it.passenger)]
+                yield server, f"gives {listed(passengers)} {_tickets(passengers)}"
             elif receipt.result == "ok":
                 yield server, "answers “ok”"
             elif (

@@ -31,8 +31,17 @@ def test_each_move_is_told_in_plain_words() -> None:
         "S2 copies Bob to S3, commits, and gives Bob his ticket.",
         "S1 sends Ann to S3, and steps down. S3 refuses.",
         "S1 wins term 3 with S2. S2 steps down.",
-        "S1 copies Ann to S2. S2 deletes Bob.",
+        "S2 deletes Bob despite his ticket. S1 copies Ann to S2.",
     ]
+
+
+def test_the_tickets_of_one_move_share_a_clause() -> None:
+    bookings = """request book Bob to S2
+    request book Cy to S2"""
+    moves = OLD_LOG_WINS.replace("request book Bob to S2", bookings)
+    moves = moves.replace("Ann to S1", "Ann to S1\n    request book Dan to S1")
+    text = harm_story(LONGER_LOG, script_of(moves)).story.moves[6].text
+    assert text == "S2 copies Bob and Cy to S3, commits, and gives Bob and Cy their tickets."
 
 
 def test_only_the_first_move_in_which_raft_decides_otherwise_is_marked() -> None:
