@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.stop_choices import read_choices
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slides.prepared_slides import prepared
 
@@ -31,9 +32,9 @@ CLAIMS = [
     (8, "fresh", 'received("1") and S3.commit_index == 3'),
     (9, "installed", 'S3.snapshot_index == 4 and value(S3, "gate") == "C"'),
     (10, "snapshot", 'committed("book Bob") and S2.snapshot_index == 1'),
-    (11, "learners", "S4.is_learner and S5.is_learner"),
-    (11, "second sale", 'value(S3, "seat 2") == "Bob" and value(S1, "seat 2") == "Cy"'),
-    (12, "one sale", 'copies("book Bob") == 3 and waiting == 1 and committed("book Cy")'),
+    (11, "learners", "S4.is_learner and voters == 3"),
+    (11, "second sale", 'value(S3, "seat 1") == "Bob" and value(S1, "seat 1") == "Cy"'),
+    (12, "one sale", 'copies("book Bob") == 2 and waiting == 1 and committed("book Cy")'),
     (13, "elected", "leader == S1 and joint_consensus"),
     (13, "new list", 'committed("book Bob") and voters == 5 and not joint_consensus'),
 ]
@@ -98,6 +99,16 @@ def test_each_wrong_answer_has_a_consequence(votes, index):
         assert result_of(finding).kind in ("harm", "delay")
     else:
         assert stored_verdict([question.belief(wrong)]).story
+
+
+def test_the_wrong_snapshot_begins_with_the_logs_and_terms_of_its_slide(live):
+    def servers(session):
+        hosts = session.moment.state.hosts.values()
+        return [(host.server.current_term, host.server.log.last_index) for host in hosts]
+
+    slide = live[10]
+    slide.restore(slide.stops[0])
+    assert servers(of_belief(slide.session, "compact_uncommitted").run) == servers(slide.session)
 
 
 def test_a_page_begins_at_the_first_bookmark(live):
