@@ -275,9 +275,11 @@ class _StoryTeller:
         if receipt := self._receipts.get(number):
             server = self._responder(receipt)
             if receipt.passenger:
-                own = (it for it in self._receipts.values() if self._responder(it) == server)
-                passengers = [*dict.fromkeys(it.passenger for it in own if it.passenger)]
-                yield server, f"gives {listed(passengers)} {_tickets(passengers)}"
+                tickets = (other for other in self._receipts.values() if other.passenger)
+                own = [ticket for ticket in tickets if self._responder(ticket) == server]
+                if receipt is own[-1]:
+                    passengers = [*dict.fromkeys(ticket.passenger for ticket in own)]
+                    yield server, f"gives {listed(passengers)} {_tickets(passengers)}"
             elif receipt.result == "ok":
                 yield server, "answers “ok”"
             elif (
