@@ -20,6 +20,9 @@ _SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.6, 0.7), (0.66, 0.76), (0.
 
 _LEAST_SHARE = 0.36
 
+_WIDE_STAGE = 2
+"""From this ratio of width to height, the ring has enough room beside the widest cards."""
+
 _WIDEST_RING = 1.15
 """A ring gains nothing from more width than this multiple of its height."""
 
@@ -38,6 +41,9 @@ class SlideOutline:
         usual, most = _FEW_SERVERS_SHARES if rows <= FEW_SERVERS else _SHARES
         if self.ring.groups or not self.cards.whole.last_index:
             usual, most = _RING_FIRST_SHARES
+        needs = needs.arranged(most * width, height, rows)
+        if needs.note or width > _WIDE_STAGE * height:
+            usual = most
         per_size = needs.width_in(most * width, height, rows) / width
         wanted = min(per_size * needs.size_in(height, rows), usual)
         legible = min(per_size * needs.legible_size(height, rows), most)

@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
 
-_LONGEST_TEXT = 40
+_LONGEST_TEXT, _SMALLEST_PX = 40, 12
 
 NO_OP, SKIPPED = "no-op", "skipped"
 
@@ -143,6 +143,10 @@ def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing
     beside = typeface.width(term, small) + 4 if term and room.h < 2.2 * small else 0
     needed = typeface.width(text, small)
     is_own_word = look.is_no_op or look.is_configuration
+    if is_own_word and not term:  # Otherwise the tile would be blank.
+        while needed > room.w and small > _SMALLEST_PX:
+            size = small = small - 1
+            needed = typeface.width(text, small)
     if not (is_own_word or look.is_previous):  # Only a user's command can be shortened.
         needed = min(needed, (3 if beside else 2.2) * small) if term else 0
     if not text or room.w - beside < needed:

@@ -89,7 +89,7 @@ def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> D
     for parts in wordings(look.facts):
         if placed := _wrapped(parts, 0, box, look.size, typeface):
             for _, text, room in _rooms(placed, box, look.size, 0.5 * look.is_beside):
-                yield typeface.in_box(text, room, look.size, theme.muted, align=-1)
+                yield typeface.in_box(text, room, look.size, getattr(theme, look.ink), align=-1)
             return
 
 
@@ -185,7 +185,7 @@ def _session_lines(look: MachineLook, width: float, most: int, typeface: Typefac
 
 
 def _chips(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw the newest values that fit, after the number of the others. A harmed value is left out last."""
+    """Draw the newest values that fit, after the number of the others. The main value is left out last."""
     size, values = look.size, [*look.machine.values]
     line = box._replace(h=min(box.h, _CHIP_LINE * size))
     while True:
@@ -195,7 +195,8 @@ def _chips(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
         places = [*_chip_places(values, line, indent, size, typeface)]
         if len(values) <= 1 or places[-1].y + line.h <= box.y + box.h + 1:
             break
-        values.remove(min(values, key=lambda value: value.is_harmed))
+        main = look.machine.values[look.machine.main]
+        del values[1 if values[0] is main else 0]
     if more:
         yield typeface.in_box(more, line, size, theme.muted, align=-1)
     for value, place in zip(values, places, strict=True):

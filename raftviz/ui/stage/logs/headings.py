@@ -120,7 +120,7 @@ def _bracket(grid: LogGrid, line: Box, last: int, disputed: tuple[str, ...]) -> 
     if disputed and shape.columns[-1].last <= last and line.w - right - 6 > beside.w:
         beside, align = line._replace(x=right + 6, w=line.w - right - 6), -1
     # The cards of a slide have no spare width, but their text is large enough to shrink.
-    sizes = (shape.small, round(0.85 * shape.small)) if grid.room.needs else (shape.small,)
+    sizes = [round(part * shape.small) for part in ((1, 0.85, 0.72) if grid.room.needs else (1,))]
     for text, size in (
         *[(text, size) for size in sizes for text in disputed],
         (COMMITTED, sizes[0]),

@@ -3,6 +3,7 @@
 The size of a card depends on the room and on the number of servers, so no card moves while a run plays.
 """
 
+from collections.abc import Iterator
 from functools import lru_cache
 from math import ceil, floor
 from typing import NamedTuple
@@ -41,7 +42,7 @@ _ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
-_LEAST_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 16, 26, 40
+_LEAST_NOTE, _SHORT_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 11, 16, 26, 40
 
 _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
 """To leave room for this number of columns, a state machine that is not the topic shrinks to this width.
@@ -91,6 +92,16 @@ class CardNeeds(NamedTuple):
     headings: int
     """The number of lines above the cards."""
     has_key: bool
+    note: float = 0
+    """The width of the notes if they stand beside the tiles, in two lines."""
+
+    def arranged(self, width: float, height: float, rows: int) -> "CardNeeds":
+        """Return the needs in this room. The notes move beside the tiles if this makes the text larger."""
+        wide = self.width + self.note
+        beside = self._replace(width=wide, full_width=wide, lines=0)
+        size = min(width / wide, beside.size_in(height, rows))
+        is_better = self.lines == 1 and floor(size) > self.size_in(height, rows)
+        return beside if is_better and self.note else self._replace(note=0)
 
     def size_in(self, height: float, rows: int) -> float:
         """Return the largest text size with which this number of cards fits into a height."""
@@ -310,7 +321,7 @@ def grid_for(
     left, tight = _head_width(table, room, small), round(least_column * small)
     inset, has_notes = round(0.4 * small), has_notes and room.has_notes
     end = room.width - MARGIN - inset
-    is_beside = has_notes and lines > 0 and not places.lines
+    is_beside = has_notes and bool(lines or (needs and needs.note)) and not places.lines
     machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
     free = max(end - left - machine - notes, tight)
     if (room.prefers_entries or last <= _LEAST_COLUMNS) and (
@@ -322,7 +333,7 @@ def grid_for(
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
     term = _TERM_BESIDE * small if is_low or "sessions" in table.details else 0
     if last and (needs or (room.is_slide and not table.has_commands)):
-        spare = free - _logs_width(table, last) * small
+        spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
     across = ColumnRoom(left, free, small, fold, tight, term)
     shown: range | tuple[int, ...]
@@ -356,6 +367,20 @@ def grid_for(
 def content_width(table: LogsTable, *, has_machine: bool) -> float:
     """Return the width of a card after its head, as a multiple of the text size."""
     return _logs_width(table, table.last_index) + _machine_width(table) * has_machine
+
+
+def still_rooms(table: LogsTable, room: LogsRoom, needs: CardNeeds) -> Iterator[LogsRoom]:
+    """Yield rooms that just hold a picture which is scaled afterwards: with usual cards, and with low ones."""
+    size, shapes = room.least, [(needs, _SLIDE_CARDS[needs.lines] - 0.3 * (not needs.lines))]
+    wide = needs.width + _TERM_BESIDE * (table.last_index + 1)
+    has_votes = any(row.head.vote for row in table.rows)
+    if not (needs.lines or table.is_machine_topic or has_votes) and wide <= _NARROW_CARD:
+        shapes.append((needs._replace(head=needs.head + _TERM_BESIDE, width=wide), _LOWEST + 0.3))
+    for shape, card in shapes:
+        wide = min(shape.width, _NARROW_CARD)
+        high = card * len(table.rows) + _HEADING_LINE * (needs.headings + needs.has_key) + 0.5
+        exact = shape._replace(width=wide, full_width=wide, note=0)
+        yield room._replace(width=ceil(wide * size) + 1, height=high * size, needs=exact)
 
 
 def _logs_width(table: LogsTable, last: int) -> float:
@@ -413,7 +438,12 @@ def _end_widths(
     if free - machine < column:
         machine = 0
     free -= machine
+    if room.needs and room.needs.note:
+        spare = free - (_logs_width(table, last) + last * _MOST_SPARE) * size
+        return machine, floor(max(spare, room.needs.note * size))
     note = min(max(free - 8 * column, _NOTE * size), _WIDEST_NOTE * size)
+    if room.is_what_if:
+        note = min(note, max(free - _logs_width(table, last) * size, _SHORT_NOTE * size))
     note = min(note, free - (last * _TERM_ONLY * size if prefers_entries else 3 * column))
     return machine, floor(note) if has_note and note >= _LEAST_NOTE * size else 0
 
@@ -434,6 +464,11 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         if room.has_menus:  # The buttons stand below the name.
             high = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
             wanted = min(wanted, room.width / _NARROW_ROOM, high)
+            # If that makes the text small, the cards become low and keep only their menus.
+            wide = _HEAD + log_width + machine + _SHORT_NOTE
+            low = floor(min(room.width / wide, room.height / (_SLIDE_CARDS[0] * rows + 6)))
+            if lines < 2 and max(wanted, room.least) < min(low, _SMALL_TEXT * room.height):
+                return low
     else:
         across = room.width / (_SHORT_CARD if rows <= FEW_SERVERS else _CARD)
         if table.you:  # The logs of a decision do not grow.

@@ -33,7 +33,7 @@ class ValueChip(msgspec.Struct, frozen=True, gc=False):
 
 
 class MachineView(msgspec.Struct, frozen=True, gc=False):
-    """The end of a card. ``values`` are the newest of ``count`` values, and the last one matters most.
+    """The end of a card. ``values`` are the newest of ``count`` values.
 
     ``applied`` says how far the server has applied, unless that is hidden. Each of ``sessions`` has the
     last request and result of a client, and the first one matters most.
@@ -44,6 +44,8 @@ class MachineView(msgspec.Struct, frozen=True, gc=False):
     count: int = 0
     sessions: tuple[str, ...] = ()
     short_applied: str = ""
+    main: int = -1
+    """The place of the value that matters most."""
 
 
 class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
@@ -102,6 +104,8 @@ def machine_view(
     keys = _newest_keys(moment, replica, server.last_applied)
     if key:
         keys = [*[other for other in keys if other != key], key]
+        if moment.history.settings.options.machine == "seats":
+            keys.sort(key=lambda seat: (len(seat), seat))
     is_harmed = host.id in state.harm.values
     chips = [
         ValueChip(_value_text(moment, replica, name), is_harmed and key in ("", name))
@@ -111,7 +115,8 @@ def machine_view(
         chips = [ValueChip("none", is_harmed=True)]
     count = len(replica.values) + len(chips) - sum(name in replica.values for name in keys)
     short = applied and f"applied #{server.last_applied}"
-    return MachineView(applied, tuple(chips), count, _sessions(state, server, skipped), short)
+    sessions, main = _sessions(state, server, skipped), keys.index(key) if key else -1
+    return MachineView(applied, tuple(chips), count, sessions, short, main)
 
 
 def snapshot_values(state: StageState, host: Host) -> str:

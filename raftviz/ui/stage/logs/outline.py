@@ -72,7 +72,8 @@ class CardsOutline:
         """Return the grid of the slide for one of its tables."""
         if not self.covers(table):
             return cards_outline((self.whole, table), self.needs).grid(table, room, scroll, asked)
-        whole, room = self.whole, room._replace(needs=self.needs)
+        whole = self.whole
+        room = room._replace(needs=self.needs.arranged(room.width, room.height, len(whole.rows)))
         grid = grid_for(whole, room, 0, scroll)
         folds = [column for column in grid.shape.columns if column.is_fold]
         if folds and folds[-1].last > whole.extent.compacted:
@@ -102,6 +103,7 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         2 if whole.has_sessions else max(map(_lines_below, rows)),
         max(map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, is_slide=True)) for table in tables),
+        note=0 if any(row.pointers or row.incoming for row in rows) else line / 2 + 2,
     )
     if least:
         needs = CardNeeds._make(map(max, needs, least))

@@ -61,6 +61,7 @@ class FactsLook(msgspec.Struct, frozen=True, gc=False):
     facts: tuple[str, ...]
     size: int
     is_beside: bool = False
+    ink: Ink = "muted"
 
 
 class NoteLook(msgspec.Struct, frozen=True, gc=False):

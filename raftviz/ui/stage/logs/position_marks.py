@@ -97,7 +97,10 @@ def fate_pieces(answers: PositionAnswers, grid: LogGrid, selected: Tile) -> Iter
                 word = fitting((fate.word, _SIGNS[fate.word]), size, box.w + 2)
                 half = min(box.w + 4, text_width(word, size) + 8) / 2
                 place = Box.around(box.x + box.w / 2, box.y + box.h, half, 0.66 * size)
-                if grid.places.lines:
+                if grid.room.is_slide and box.h < 3.6 * grid.shape.small:
+                    # The command stays visible, and the color still shows the term.
+                    place = place._replace(y=box.y + box.h / 2 - place.h)
+                elif grid.places.lines:
                     place = place._replace(
                         y=min(place.y + 0.2 * size, box.y + grid.note.y - place.h - 0.5)
                     )

@@ -129,7 +129,8 @@ def beside_tiles(
     if facts and (lines > 1 or not row.note):
         if lines > 1 and not row.note:
             first = first._replace(h=2 * first.h)
-        yield Piece(FactsLook(facts, size, is_beside=not lines), widest_span(first, taken))
+        line = FactsLook(facts, size, not lines, "text" if grid.room.is_slide else "muted")
+        yield Piece(line, widest_span(first, taken))
     elif lines > 1 and not taken and row.note:  # A long note can use both lines.
         is_long = 0.9 * text_width(" · ".join(row.note.lines), size) > second.w
         if first.w == second.w or (is_long and 2 * first.w > second.w):
@@ -229,6 +230,8 @@ def _pointer(name: str, index: int, body: RowBody, grid: LogGrid) -> Piece:
         x = shape.end_of(index)
     elif column := shape.column_of(index):
         x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
+        if grid.room.is_slide and not column.is_fold:  # The command reaches the lower edge.
+            x = column.x + 2 * half
     else:
         x = shape.right + half + 2 if index else shape.left
     x, y = min(x, grid.right - half), 0 if index in body.skipped else shape.high + 1

@@ -11,9 +11,11 @@ from PySide6.QtGui import QPainter
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
-from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.layout import grid_for, still_rooms
 from raftviz.ui.stage.logs.model import LogsTable, extent_of, logs_table
+from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
@@ -26,7 +28,10 @@ _MARGIN = 3
 class LogsSeries:
     """Pictures of the rows, such as two endings or the moves of a story. Each has the size ``room`` at most."""
 
-    def __init__(self, tables: Sequence[LogsTable], room: QSizeF, style: Style) -> None:
+    def __init__(
+        self, tables: Sequence[LogsTable], room: QSizeF, style: Style, *, is_slide: bool = False
+    ) -> None:
+        """Arrange the pictures. On a slide, the cards get the shape in which their text is largest."""
         whole = attrs.evolve(
             tables[0],
             rows=max((table.rows for table in tables), key=len),
@@ -40,6 +45,15 @@ class LogsSeries:
         area = logs_room(room.width(), room.height(), style)._replace(
             has_notes=has_notes, is_lesson=True
         )
+        if is_slide:
+            needs = cards_outline(tables).needs._replace(has_key=False)
+            # The receipt of a fast read has no column, so it needs room after the logs.
+            reads = [it.labels[0] for it in whole.harm.receipts if it.entry is None]
+            least = needs.head + sum(text_width(it, area.least) / area.least + 2 for it in reads)
+            area = min(
+                still_rooms(whole, area, needs._replace(width=max(needs.full_width, least))),
+                key=lambda it: max(it.width / area.width, it.height / max(1, area.height)),
+            )
         self._grid = grid_for(whole, area)
         self.pictures = [self._pieces(table) for table in tables]
         self._bounds = QRectF()

@@ -149,13 +149,15 @@ def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Dr
     fill, edge, inks = theme.raised, theme.edge, (theme.text, theme.muted)
     if state.is_broken:
         fill, edge, inks = theme.broken, theme.broken, (theme.surface, theme.surface)
-    contour = rounded(Box.around(0, 0, wide, high), min(wide, high))
-    yield Figure(contour, round_stroke(edge, theme.stroke), fill)
     most, texts = 2 * wide - 8, state.statuses
-    if 2 * high < size or most < size:
-        return
     fitting = (text for text in texts if high >= 1.1 * size and typeface.width(text, size) <= most)
     status = next(fitting, "")
+    # A status that fills the width needs tighter corners.
+    corner = min(wide, high, 2.5 * (wide - typeface.width(status, size) / 2))
+    contour = rounded(Box.around(0, 0, wide, high), corner)
+    yield Figure(contour, round_stroke(edge, theme.stroke), fill)
+    if 2 * high < size or most < size:
+        return
     y = 0.58 * size * bool(status)
     yield typeface.around(state.name, (0, -y), size, inks[0], bold=True, most=most + 4)
     if status:

@@ -8,6 +8,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.decisions.ending_tables import hall_tables
 from raftviz.ui.teaching.decisions.endings import RunEnding
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
@@ -37,10 +38,11 @@ class HallEndings(Overlay):
         texts = [TextColumn([TextPart(ending.text)], theme) for ending in endings]
         body = QRectF(0, _TITLE_HEIGHT, width, height - _TITLE_HEIGHT - _MARGIN / 2)
         style = Style.of(theme, self._stage.logs.font())
-        pair = LogsSeries([ending.table for ending in endings], body.size(), style)
         most = _MOST_LINES * TextColumn([TextPart("A line")], theme).height(width, _TEXT_PX)
         needed = min(most, max(text.height(width, _TEXT_PX) for text in texts))
         picture = body.adjusted(0, 0, 0, -needed - _MARGIN / 2)
+        tables = hall_tables(self.yours.table, self.rafts.table)
+        pair = LogsSeries(tables, picture.size(), style, is_slide=True)
         sentence = body.adjusted(0, body.height() - needed - 1, 0, 0)
         size = min(text.size_in(sentence, _TEXT_PX) for text in texts)
         with QPainter(self) as painter:

@@ -44,6 +44,31 @@ def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable
     ]
 
 
+def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
+    """Return both endings without the votes and the state machines, unless these show the difference."""
+    pairs = [*zip(yours.rows, rafts.rows, strict=False)]
+    has_same_logs = all([*one.body.log] == [*other.body.log] for one, other in pairs)
+    has_votes = has_same_logs and any(one.head.vote != other.head.vote for one, other in pairs)
+    do_tiles_tell = yours.harm.tiles and yours.extent.conflicts
+    has_reads = any(receipt.entry is None for receipt in yours.harm.receipts)
+    has_machines = (has_reads or not do_tiles_tell) and any(
+        table.is_machine_topic or table.has_sessions for table in (yours, rafts)
+    )
+    return [
+        attrs.evolve(
+            table,
+            rows=tuple(
+                row if has_votes else replace(row, head=replace(row.head, vote=""))
+                for row in table.rows
+            ),
+            machine_title=table.machine_title if has_machines else "",
+            is_machine_topic=has_machines,
+            has_sessions=has_machines and table.has_sessions,
+        )
+        for table in (yours, rafts)
+    ]
+
+
 def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) -> list[LogsTable]:
     """Return both tables. If the first has wrong values, the table of Raft's ``run`` shows the same key."""
     if not yours.harm.values:
