@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.commit_history import CommitHistory
-from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, KEEP, LEAD, STEP_DOWN, VOTE
+from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, EXECUTE, KEEP, LEAD, STEP_DOWN, VOTE
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import History, Moment, State
 from raftviz.core.sim.host import Disk, Host
@@ -58,6 +58,8 @@ def as_seen(moment: Moment) -> Moment:
     history.client_plan = ClientPlan(moment.naming.clients)
     history.root.begin_with(flights)
     details = USUAL_DETAILS | (secrecy.details & {"disks", "snapshots"})
+    if secrecy.viewpoint.decision == EXECUTE:
+        details |= secrecy.details & {"sessions"}
     details -= secrecy.withheld & _NEEDLESS.get(secrecy.viewpoint.decision, frozenset())
     if secrecy.viewpoint.decision == KEEP:
         details |= {"snapshots"}

@@ -4,8 +4,10 @@ from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 
+import attrs
 import pytest
 
+from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.point import resting_point
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
@@ -16,12 +18,14 @@ from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import figure_table
+from raftviz.ui.stage.logs.machine import machine_view
+from raftviz.ui.stage.logs.model import figure_table, logs_table
 from raftviz.ui.stage.logs.pieces import HeartbeatLook
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
 from tests.core.session.stories import played
+from tests.core.sim.whiteboards import COMMITTED, board
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -188,3 +192,30 @@ def test_a_narrow_slide_shrinks_its_text_before_it_folds_an_entry(stage: Stage):
     stage.resize(680, 580)
     show_last(stage, slide_of(BOOKED, many))
     assert stage.logs.grid.indexes == [1, 2, 3, 4, 5, 6]
+
+
+def test_a_low_and_wide_stage_has_its_notes_beside_the_tiles(stage: Stage):
+    stage.resize(1350, 400)
+    show_last(stage, slide_of(BOOKED, 'request "book Bob" to S1 from C2'))
+    grid = stage.logs.grid
+    assert grid.shape.right <= grid.note.x < grid.right - 7 * grid.shape.small
+
+
+def test_the_cards_of_a_what_if_can_be_read_from_the_last_row():
+    table = logs_table(stage_state(board(COMMITTED, "5").moment))
+    room = LogsRoom(890, 510, has_buttons=True, is_slide=True, is_what_if=True)
+    assert grid_for(table, room).shape.small >= 22
+
+
+def test_the_question_about_a_repeated_request_keeps_the_serial_numbers(stage: Stage):
+    slides = read_plan((LESSONS / "second-class.plan.md").read_bytes()).slides
+    slide = next(slide for slide in slides if slide.title == "Bob asks a new leader")
+    asked = (stage.logs.pieces() for _ in stops(stage, slide) if stage.logs.table.you)
+    assert {piece.look.serial for piece in next(asked) if piece.entry} == {"Bob·1"}
+
+
+def test_a_disputed_seat_keeps_its_place_among_the_seats(stage: Stage):
+    show_last(stage, slide_of(BOOKED, 'request "book Bob" to S1 from C2; copy S1 -> S2'))
+    state = attrs.evolve(stage._state, harm=Harm(key="seat 1"))
+    view = machine_view(state, state.cluster.hosts[1])
+    assert ([chip.text for chip in view.values], view.main) == (["Ann", "Bob"], 0)

@@ -99,7 +99,7 @@ def fate_pieces(answers: PositionAnswers, grid: LogGrid, selected: Tile) -> Iter
                 place = Box.around(box.x + box.w / 2, box.y + box.h, half, 0.66 * size)
                 if grid.room.is_slide and box.h < 3.6 * grid.shape.small:
                     # The command stays visible, and the color still shows the term.
-                    place = place._replace(y=box.y + box.h / 2 - place.h)
+                    place = box._replace(y=box.y + box.h / 2 - place.h, h=place.h)
                 elif grid.places.lines:
                     place = place._replace(
                         y=min(place.y + 0.2 * size, box.y + grid.note.y - place.h - 0.5)

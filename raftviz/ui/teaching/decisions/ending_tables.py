@@ -49,9 +49,8 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
     pairs = [*zip(yours.rows, rafts.rows, strict=False)]
     has_same_logs = all([*one.body.log] == [*other.body.log] for one, other in pairs)
     has_votes = has_same_logs and any(one.head.vote != other.head.vote for one, other in pairs)
-    do_tiles_tell = yours.harm.tiles and yours.extent.conflicts
     has_reads = any(receipt.entry is None for receipt in yours.harm.receipts)
-    has_machines = (has_reads or not do_tiles_tell) and any(
+    has_machines = (has_reads or not yours.harm.tiles) and any(
         table.is_machine_topic or table.has_sessions for table in (yours, rafts)
     )
     return [

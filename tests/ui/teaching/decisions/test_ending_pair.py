@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.pieces import CapsuleLook
 from raftviz.ui.stage.logs.series import LogsSeries
-from raftviz.ui.teaching.decisions.ending_tables import harm_tables
+from raftviz.ui.teaching.decisions.ending_tables import hall_tables, harm_tables
 from tests.core.sim.whiteboards import COMMITTED, board
 
 
@@ -42,3 +42,17 @@ def test_two_receipts_for_one_index_are_as_high_as_a_single_one():
         for pieces in pair.pictures
     )
     assert stacked == single * 2 != []
+
+
+@pytest.mark.parametrize(("other", "has_votes"), [("elect S2 with S3", True), (COMMITTED, False)])
+def test_a_hall_sees_the_votes_only_if_the_logs_are_alike(other, has_votes):
+    yours, _ = hall_tables(*harm_tables(board("elect S1 with S3", "5"), board(other, "5")))
+    assert any(row.head.vote for row in yours.rows) == has_votes
+
+
+@pytest.mark.usefixtures("qapp")
+def test_short_logs_get_low_cards_so_that_a_hall_sees_larger_text():
+    tables = hall_tables(*harm_tables(board(COMMITTED, "5"), board(COMMITTED, "5")))
+    pair = LogsSeries(tables, QSizeF(600, 360), Style.of(LIGHT, QFont()), is_slide=True)
+    tile = next(piece for piece in pair.pictures[0] if piece.entry)
+    assert tile.box.h < 2 * tile.look.sizes[0]
