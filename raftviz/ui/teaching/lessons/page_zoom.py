@@ -55,6 +55,7 @@ class PageZoom:
 
     def fit(self, room: QSize, largest: float) -> int:
         """Use the largest text size in which the page needs no scrolling. Return its height."""
+        height = 0
         for scale in scales_from(largest):
             height = self.height_at(scale, room.width())
             if height <= room.height() and self._page.minimumSizeHint().width() <= room.width():

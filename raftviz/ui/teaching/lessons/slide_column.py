@@ -81,6 +81,7 @@ class SlideColumn(QWidget):
 
 def shared_sizes(columns: Sequence[SlideColumn], room: QSize, largest: float) -> ColumnSizes:
     """Return the largest type size in which all columns fit, and the places that follow from it."""
+    scale, longest, above = largest, 0, 0
     for scale in scales_from(largest):
         heights = {column: column.heights(scale, room.width()) for column in columns}
         # Sliders begin below the longest text at all their stops.
