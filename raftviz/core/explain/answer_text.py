@@ -14,9 +14,14 @@ from raftviz.core.analysis.reigns import Possibility
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import Text, enumerated, paragraph, say
+from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+from raftviz.system.word_lists import listed
 
 _NAMES = STANDARD_NAMING
+
+_MOST_PASSENGERS = 8
 
 
 def origin_word(origin: Possibility) -> str:
@@ -43,15 +48,41 @@ def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
     return paragraph(*sentences)
 
 
-def safety_outlook(answers: PositionAnswers) -> Text:
-    """Say what is safe, briefly enough for a slide."""
+def safety_outlook(answers: PositionAnswers, moment: Moment | None = None) -> Text:
+    """Say what is safe, briefly enough for a slide. The bookings of a ``moment`` have their passengers' names."""
     if answers.knows_only_elections:
         return "What is safe is known only for the rules of Raft, with fixed members."
     if answers.origin.is_possible is False:
         return paragraph(
             "This position cannot occur. Suppose that it could.", *_safety_sentences(answers)
         )
-    return paragraph(*_safety_sentences(answers))
+    bookings = _booking_sentences(answers, moment) if moment else []
+    return paragraph(*(bookings or _safety_sentences(answers)))
+
+
+def _booking_sentences(answers: PositionAnswers, moment: Moment) -> list[str]:
+    """Say whose bookings are safe. If they are too many, or a fate is unknown, return no sentence."""
+    passengers = {
+        (entry.index, entry.term): for_display(passenger_of(entry.text))
+        for host in moment.state.hosts.values()
+        for entry in host.server.log
+    }
+    is_safe: dict[str, bool] = {}
+    for fate in answers.fates:
+        if passenger := passengers.get((fate.index, fate.entry[-1])):
+            is_safe[passenger] = is_safe.get(passenger) or fate.word == "safe"
+    if len(is_safe) > _MOST_PASSENGERS or any(
+        fate.lost.is_possible is None for fate in answers.fates
+    ):
+        return []
+    safe = [f"{passenger}'s" for passenger in is_safe if is_safe[passenger]]
+    others = [f"{passenger}'s" for passenger in is_safe if not is_safe[passenger]]
+    sentences = []
+    if safe:
+        sentences.append(f"{listed(safe)} {'bookings are' if safe[1:] else 'booking is'} safe.")
+    if others:
+        sentences.append(f"{listed(others)} {'bookings' if others[1:] else 'booking'} can be lost.")
+    return sentences
 
 
 def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:

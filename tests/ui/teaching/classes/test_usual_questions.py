@@ -53,7 +53,7 @@ class TestAtAnOpenQuestion:
         stop, hands = show.stop, show.shown.run.progress.poll.hands
         ask(person, *FOUR)
         ask(person, "Lost message…", "AppendEntries S1 → S2")
-        ask(person, "An action…", "Crash leader")
+        ask(person, "An action…", "By hand…", "Crash leader")
         ask(person)
         person.press("Esc")
         assert (show.stop, show.shown.run.progress.poll.hands) == (stop, hands)
@@ -64,12 +64,28 @@ class TestAtAnOpenQuestion:
         ask(person, *FOUR)
         assert person.window.controller.caption == size_sentence(4)
         for action in ("Partition 2 | 2", "Crash leader", "Election"):
-            ask(person, "An action…", action)
+            ask(person, "An action…", "By hand…", action)
         person.window.controller.finish_move()
         assert (person.state.hosts[3].server.current_term, leader_of(person.state.hosts)) == (
             2,
             None,
         )
+
+    @pytest.mark.usefixtures("show")
+    def test_a_tie_in_a_fresh_cluster_plays_by_itself_to_a_leader(self, person: Person) -> None:
+        ask(person, *FOUR)
+        ask(person, "An action…", "Two candidates at once")
+        person.wait(20, frames=200)
+        assert "2 to 2" in person.window.controller.caption
+        assert leader_of(person.state.hosts)
+
+    def test_an_incident_continues_the_previous_one(self, person: Person, show) -> None:
+        ask(person, *FOUR)
+        for title in ("Add a server", "Remove the leader"):
+            ask(person, "Clients or members…", title)
+            while not show.detours.story.run.is_over:
+                show.detours.forward()
+        assert leader_of(person.state.hosts).server.log.configuration.voters == (2, 3, 4, 5)
 
     def test_a_loss_in_a_fresh_cluster_can_be_kept_as_a_slide(self, person: Person, show) -> None:
         ask(person, *FOUR)
@@ -81,6 +97,11 @@ class TestAtAnOpenQuestion:
         plans.open(str(plans.path))
         plans.show.open(1)
         assert person.state.hosts == kept
+
+
+def test_what_is_safe_names_the_passengers(person: Person) -> None:
+    present(person, "second-class", 0, 1).detours.toggle_answer("safety")
+    assert person.window.controller.caption == "Ann's booking is safe. Bob's booking can be lost."
 
 
 def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> None:

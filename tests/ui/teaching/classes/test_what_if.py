@@ -90,7 +90,14 @@ class TestOnOneScreen:
     def test_buttons_below_the_picture_lead_to_an_action(self, person: Person) -> None:
         present_part_c(person)
         click(person, "what-if")
-        for text in ("An action…", "One server…", "S2…", "A partition cuts S2 off…", "alone"):
+        for text in (
+            "An action…",
+            "By hand…",
+            "One server…",
+            "S2…",
+            "A partition cuts S2 off…",
+            "alone",
+        ):
             choose(person.window, text)
             assert QApplication.activePopupWidget() is None
             QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)

@@ -6,10 +6,7 @@ the retry is the move that a timer would cause. The outcome is read from the las
 
 import attrs
 
-from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.explain.receipts import entries_with
-from raftviz.core.session.detour import checked_past
-from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.targets import leader_of, selector_of
@@ -18,35 +15,28 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_LEADER
 from raftviz.core.sim.repeats import skipped_indexes
-from raftviz.core.sim.world import World
 from raftviz.raft import messages
 from raftviz.raft.log import Command
 from raftviz.raft.reasons import REJECT_MISSING
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Candidate, Leader
-from raftviz.teaching.lessons.slides.what_if.fresh_cluster import copy_to_all, moment_of, run_to
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import copy_to_all, run_to
+from raftviz.teaching.lessons.slides.what_if.scene_run import SceneRun
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage
 
 ONLY_TIME = "The loss only cost time."
-
-_LONGEST_TEXT = 130
-"""If the text of a scene has more characters, it omits the effects, because a hall could not read them."""
 
 _VOTE_RESPONSES = messages.RequestVoteResponse, messages.PreVoteResponse
 _LOG_RESPONSES = messages.AppendEntriesResponse, messages.InstallSnapshotResponse
 
 
-class MessageLoss:
-    """The run in which a message is lost. ``stops`` are its start and the end of each of the ``texts``."""
+class MessageLoss(SceneRun):
+    """The run in which a message is lost."""
 
     def __init__(self, sent: SentMessage) -> None:
-        start, flight = _start_of(sent), sent.flight
-        self.checker = checked_past(start)
-        self._world = World.at(self.checker.history, time_us=start.time_us, watcher=self.checker)
-        self._name, self._is_whiteboard = start.naming.name, start.network.is_whiteboard
-        self._moments = [moment_of(self._world)]
+        super().__init__(_start_of(sent))
+        flight = sent.flight
         self._lost = flight.message
-        self.texts: list[str] = []
         self.opening = f"{capitalized(sent.words)} is on its way."
         self._lose(sent)
         ends = flight.source, flight.target
@@ -60,36 +50,22 @@ class MessageLoss:
             self.outcome = self._await_transfer(sender, receiver)
         else:
             self.outcome = self._repeat_vote_request(sender, receiver)
-        self.stops = [Cursor(at.branch, at.count, at.time_us) for at in self._moments]
-
-    def _end_scene(self, opening: str, *, tells_effects: bool = True) -> None:
-        """Make a scene of the events since the previous one, if there are any."""
-        before, after = self._moments[-1], moment_of(self._world)
-        if after.count > before.count:
-            text = move_text(before, after, is_decisive=False, opening=opening)
-            is_told = not opening or (tells_effects and len(text) <= _LONGEST_TEXT)
-            self.texts.append(text if is_told else f"{capitalized(opening)}.")
-            self._moments.append(after)
 
     def _lose(self, sent: SentMessage) -> None:
-        world = self._world
+        world = self.world
         flight = world.flights[sent.flight.id]
         if not isinstance(flight, HeldFlight):
             world.run_until_before((max(world.time_us, flight.since_us) + flight.due_us) // 2)
         perform(world, acts.Drop(selector_of(flight)))
-        self._end_scene(f"{sent.words} is lost", tells_effects=False)
+        self.end_scene(f"{sent.words} is lost", tells_effects=False)
         world.finish_move()
         # The words for a win name all voters, even one whose response was lost.
         is_vote = isinstance(flight.message, _VOTE_RESPONSES)
-        self._end_scene("the other messages travel on", tells_effects=not is_vote)
-
-    def _has_role(self, server: int, role: type) -> bool:
-        host = self._world.hosts[server]
-        return host.is_up and isinstance(host.server.role, role)
+        self.end_scene("the other messages travel on", tells_effects=not is_vote)
 
     def _obstacle(self, sender: int, receiver: int) -> str:
         """Return why no retry can succeed, or an empty text."""
-        world, name = self._world, self._name
+        world, name = self.world, self.name
         for source, target in ((sender, receiver), (receiver, sender)):
             if not world.hosts[source].is_up:
                 return f"No retry can succeed while {name(source)} is not running."
@@ -98,16 +74,16 @@ class MessageLoss:
         return ""
 
     def _repeat_copy(self, leader: int, follower: int) -> str:
-        world, sender, receiver = self._world, self._name(leader), self._name(follower)
+        world, sender, receiver = self.world, self.name(leader), self.name(follower)
         if obstacle := self._obstacle(leader, follower):
             return obstacle
         last_index = world.hosts[leader].server.log.last_index
-        if self._has_role(leader, Leader):
+        if self.has_role(leader, Leader):
             self._await_confirmation(leader, follower, last_index)
         is_repeated = self._has_repeated(leader, follower)
         again = f"{sender} gets no confirmation, and sends {receiver} another request"
-        self._end_scene(again if is_repeated else "the cluster continues")
-        if not self._has_role(leader, Leader):
+        self.end_scene(again if is_repeated else "the cluster continues")
+        if not self.has_role(leader, Leader):
             return f"{sender} has stepped down, and sends no more entries."
         if self._match_index(leader, follower) < last_index:
             return f"{receiver} has not confirmed the log of {sender} yet."
@@ -120,51 +96,51 @@ class MessageLoss:
         return f"{ONLY_TIME} {sender} has tried again, and {receiver} has confirmed entry {last_index}."
 
     def _match_index(self, leader: int, follower: int) -> int:
-        return self._world.hosts[leader].server.as_leader.match_index.get(follower, 0)
+        return self.world.hosts[leader].server.as_leader.match_index.get(follower, 0)
 
     def _await_confirmation(self, leader: int, follower: int, index: int) -> None:
         """Continue until a follower has confirmed an entry, or the leader has stepped down."""
-        if self._is_whiteboard:
-            play_move(self._world, acts.Copy(leader, (follower,)))
+        if self.is_whiteboard:
+            play_move(self.world, acts.Copy(leader, (follower,)))
             return
 
         def finds_gap(record: Record) -> bool:
             return record.part == follower and record.has(REJECT_MISSING)
 
         def is_settled(record: Record) -> bool:
-            if not self._has_role(leader, Leader):
+            if not self.has_role(leader, Leader):
                 return True
             return (
                 _arrives(record, follower, leader) and self._match_index(leader, follower) >= index
             )
 
-        last = run_to(self._world, lambda record: is_settled(record) or finds_gap(record))
+        last = run_to(self.world, lambda record: is_settled(record) or finds_gap(record))
         if last and finds_gap(last):
-            self._end_scene(
-                f"{self._name(follower)} rejects the next request, because its log would get a gap"
+            self.end_scene(
+                f"{self.name(follower)} rejects the next request, because its log would get a gap"
             )
-            run_to(self._world, is_settled)
+            run_to(self.world, is_settled)
 
     def _has_repeated(self, leader: int, follower: int) -> bool:
         """Return whether a repeated request has reached a follower since the last scene."""
         return any(
             _replaces(record.event.flight.message, self._lost)
-            for record in self._world.branch.records(self._moments[-1].count)
+            for record in self.world.branch.records(self._moments[-1].count)
             if isinstance(record.event, Delivered) and _arrives(record, leader, follower)
         )
 
     def _repeat_vote_request(self, candidate: int, voter: int) -> str:
-        world, sender, receiver = self._world, self._name(candidate), self._name(voter)
+        world, sender, receiver = self.world, self.name(candidate), self.name(voter)
         term = world.hosts[candidate].server.current_term
-        if not self._is_whiteboard:
+        if not self.is_whiteboard:
             run_to(world, lambda _: self._leader_since(term))
-            self._end_scene("the election continues", tells_effects=False)
-        elif self._has_role(candidate, Candidate):
+            self.end_scene("the election continues", tells_effects=False)
+        elif self.has_role(candidate, Candidate):
             if obstacle := self._obstacle(candidate, voter):
                 return obstacle
             play_move(world, acts.ReachVoters(candidate, (voter,)))
-            self._end_scene(f"{sender} gets no response, and asks {receiver} again")
-            if self._has_role(candidate, Leader):
+            self.end_scene(f"{sender} gets no response, and asks {receiver} again")
+            if self.has_role(candidate, Leader):
                 return f"{ONLY_TIME} {sender} has asked again, and is the leader."
             return f"The retry has replaced the lost message, but {sender} still has no majority."
         winner = self._leader_since(term)
@@ -172,24 +148,24 @@ class MessageLoss:
             return f"{sender} has not won. The cluster needs another election."
         if winner == candidate and world.hosts[winner].server.current_term == term:
             return f"{sender} has won all the same. It needs the votes of a majority, not of all servers."
-        return f"Despite the loss, the cluster has a leader: {self._name(winner)}."
+        return f"Despite the loss, the cluster has a leader: {self.name(winner)}."
 
     def _leader_since(self, term: int) -> int:
         """Return the leader of this or a later term, or 0."""
-        leader = leader_of(self._world.hosts)
+        leader = leader_of(self.world.hosts)
         return leader.id if leader and leader.server.current_term >= term else 0
 
     def _await_transfer(self, leader: int, successor: int) -> str:
-        world = self._world
+        world = self.world
         until_us = world.time_us + 2 * world.settings.election_timeout_us[1]
-        run_to(world, lambda _: self._has_role(successor, Leader) or world.time_us >= until_us)
-        self._end_scene("the cluster continues")
-        if self._has_role(successor, Leader):
-            return f"{ONLY_TIME} {self._name(successor)} is the leader."
-        return f"{self._name(successor)} has not taken over from {self._name(leader)}."
+        run_to(world, lambda _: self.has_role(successor, Leader) or world.time_us >= until_us)
+        self.end_scene("the cluster continues")
+        if self.has_role(successor, Leader):
+            return f"{ONLY_TIME} {self.name(successor)} is the leader."
+        return f"{self.name(successor)} has not taken over from {self.name(leader)}."
 
     def _repeat_command(self, command: Command) -> str:
-        world, client = self._world, self._name(command.client)
+        world, client = self.world, self.name(command.client)
 
         def is_answered() -> bool:
             operation = world.clients[command.client].operation
@@ -199,33 +175,33 @@ class MessageLoss:
         if operation is None or is_answered():
             return f"The loss has no effect, because {client} already has a response."
         again = f"{client} gets no response, and sends the same request again"
-        if not self._is_whiteboard:
+        if not self.is_whiteboard:
             run_to(
                 world,
                 lambda record: record.part == command.client and (record.flights or is_answered()),
             )
-            self._end_scene("another response arrives" if is_answered() else again)
+            self.end_scene("another response arrives" if is_answered() else again)
             if not is_answered():
                 run_to(world, lambda _: is_answered())
-                self._end_scene(f"{client} waits for the response")
+                self.end_scene(f"{client} waits for the response")
         elif (
             server := operation.asked
-            if self._has_role(operation.asked, Leader)
+            if self.has_role(operation.asked, Leader)
             else self._leader_since(0)
         ):
             play_move(world, acts.Wake(-command.client, server))
-            self._end_scene(again)
+            self.end_scene(again)
             if not is_answered():
                 copy_to_all(world, server)
-                self._end_scene("")
+                self.end_scene("")
         if not is_answered():
             return f"{client} still waits. A retry helps only at a leader that reaches a majority."
         return self._answered(command)
 
     def _answered(self, command: Command) -> str:
         """Say that a client has its response, and how often the leader has executed the command."""
-        answered = f"{self._name(command.client)} has a response now"
-        leader = self._world.hosts.get(self._world.clients[command.client].leader)
+        answered = f"{self.name(command.client)} has a response now"
+        leader = self.world.hosts.get(self.world.clients[command.client].leader)
         if leader is None or not (entries := entries_with(command, leader)):
             return f"{ONLY_TIME} {answered}."
         applied = {entry.index for entry in entries if entry.index <= leader.server.last_applied}
@@ -233,7 +209,7 @@ class MessageLoss:
         if len(executed) > 1:
             return f"{answered}, but the command was executed {len(executed)} times."
         if executed != applied:
-            return f"{answered}. {self._name(leader.id)} recognized the repeated request, and executed it only once."
+            return f"{answered}. {self.name(leader.id)} recognized the repeated request, and executed it only once."
         return f"{ONLY_TIME} {answered}{', and the command was executed once' if executed else ''}."
 
 

@@ -114,6 +114,10 @@ class WhatIfBar(QWidget):
         return offers
 
     def _actions(self) -> list[WhatIfOffer]:
+        faults = incident_offers(self._context, self._show, FAULTS)
+        return [*faults, WhatIfOffer("By hand…", self._single_moves)]
+
+    def _single_moves(self) -> list[WhatIfOffer]:
         reveal = self._detours.toggle_answer
         answers = (WhatIfOffer(title, partial(reveal, topic)) for topic, title in _TOPICS.items())
         offers = [*cluster_offers(self._detours, self), *answers]

@@ -277,7 +277,7 @@ class Detours(QObject):
         else:
             answers = attrs.evolve(answers, candidacies=())
         if "safety" in self.revealed:
-            sentences.append(safety_outlook(answers))
+            sentences.append(safety_outlook(answers, moment))
         else:
             answers = attrs.evolve(answers, fates=())
         self._show(answers, str(paragraph(*sentences)))

@@ -1,5 +1,6 @@
-"""The questions “What if a message is lost?” and “What if there is another number of servers?”."""
+"""The questions that a simulation answers: a lost message, an incident, and another number of servers."""
 
+from collections.abc import Sequence
 from functools import partial
 
 import attrs
@@ -16,7 +17,9 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
     fresh_cluster,
     size_sentence,
 )
+from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncidentError, Incident
 from raftviz.teaching.lessons.slides.what_if.lost_message import MessageLoss
+from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage, losable_messages
 from raftviz.tools.experiments.sweep import run_story
 from raftviz.ui.base.session.app_context import AppContext
@@ -113,6 +116,28 @@ def _lose(context: AppContext, show: SlideShow, sent: SentMessage, now: Moment) 
     show.detours.tell(
         WhatIfStory(run, loss.opening, loss.outcome), f"What if {sent.words} is lost?"
     )
+
+
+def incident_offers(
+    context: AppContext, show: SlideShow, incidents: Sequence[Incident]
+) -> list[WhatIfOffer]:
+    """Offer the same incidents in every position. One that cannot happen says why."""
+    return [
+        WhatIfOffer(incident.title, partial(_play_incident, context, show, incident))
+        for incident in incidents
+    ]
+
+
+def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> None:
+    recovery, secrecy = Recovery(show.detours.position), _secrecy(context, show)
+    try:
+        outcome = incident.play(recovery)
+    except ImpossibleIncidentError as error:
+        show.detours.refused.emit(str(error))
+        return
+    secrecy = attrs.evolve(secrecy, details=secrecy.details | {"roles"})
+    run = ContinuationSession(recovery.checker, recovery.stops, recovery.texts, secrecy)
+    show.detours.tell(WhatIfStory(run, recovery.texts[0], outcome), f"What if {incident.clause}?")
 
 
 def _show_cluster(context: AppContext, show: SlideShow, servers: int) -> None:

@@ -1,0 +1,338 @@
+"""What can happen to a whole cluster, such as the crash of its leader, played on to its outcome."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
+
+from raftviz.core.explain.receipts import entries_with
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform, play_move
+from raftviz.core.sim.actions.possible_moves import next_request, read_command
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.raft import messages
+from raftviz.raft.quorum import majority
+from raftviz.raft.server import Leader
+from raftviz.raft.state_machine import passenger_of
+from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
+
+
+class ImpossibleIncidentError(Exception):
+    """An incident cannot happen in a position. The message is a sentence for the class."""
+
+
+class Incident(NamedTuple):
+    """``clause`` completes “What if …?”. ``script`` can return a sentence that begins the outcome."""
+
+    title: str
+    clause: str
+    script: Callable[[Recovery], str | None]
+
+    def play(self, run: Recovery) -> str:
+        """Add the scenes to a run, and return the outcome. Raises ImpossibleIncidentError."""
+        finding = self.script(run)
+        _require(run.texts, "it would change nothing")
+        return f"{finding or ''} {run.outcome()}".strip()
+
+
+def _require(condition: object, reason: str) -> None:
+    if not condition:
+        raise ImpossibleIncidentError(f"This cannot happen here, because {reason}.")
+
+
+def _leader(run: Recovery) -> int:
+    """Return the leader. If there is none, an election comes first."""
+    if not run.leader:
+        run.elect()
+    _require(run.leader, "the cluster cannot elect a leader")
+    return run.leader
+
+
+def _followers(run: Recovery) -> list[int]:
+    _leader(run)
+    followers = [server for server in run.running if not run.has_role(server, Leader)]
+    _require(followers, "no follower is running")
+    return followers
+
+
+def _serve(run: Recovery) -> None:
+    """Show whether the cluster still serves its clients."""
+    if not run.waiting:
+        run.write()
+    run.settle()
+
+
+def _crash(run: Recovery, servers: list[int]) -> None:
+    verb = "crash" if servers[1:] else "crashes"
+    run.play(f"{run.names(servers)} {verb}", *map(acts.Crash, servers))
+
+
+def _crash_leader(run: Recovery) -> str:
+    leader, hosts = _leader(run), run.world.hosts
+    stored = [command for command in run.waiting if entries_with(command, hosts[leader])]
+    _crash(run, [leader])
+    if not stored:
+        run.settle()
+        return ""
+    command = stored[0]
+    rival = run.winner_without(command)
+    run.elect()
+    if not (winner := run.working_leader):
+        return ""
+    has_survived = entries_with(command, hosts[winner])
+    run.settle()
+    entry = f"{run.name(command.client)}'s {'booking' if passenger_of(command.text) else 'command'}"
+    if not has_survived:
+        return f"The winner lacked {entry}, so it had to be sent again."
+    risk = f", but {run.name(rival)} could have won without it" if rival else ""
+    return f"{entry} survived{risk}."
+
+
+def _crash_follower(run: Recovery) -> None:
+    _crash(run, _followers(run)[-1:])
+    _serve(run)
+
+
+def _crash_majority(run: Recovery) -> None:
+    leader = _leader(run)
+    voters = run.members(leader).voters
+    running = sorted({*run.running} & {*voters}, key=lambda server: (server != leader, server))
+    victims = running[len(voters) - majority(len(voters)) :]
+    _require(victims, "a majority has already failed")
+    _crash(run, victims)
+    _serve(run)
+
+
+def _possible(run: Recovery, *kinds: Callable[[int], acts.Action]) -> list[acts.Action]:
+    actions = (kind(server) for kind in kinds for server in run.world.hosts)
+    return [action for action in actions if not action.why_not(run.world)]
+
+
+def _restart_all(run: Recovery) -> None:
+    run.play("all servers crash", *_possible(run, acts.Crash))
+    run.play("they restart with the data on their disks", *_possible(run, acts.Restart))
+    run.settle()
+
+
+def _partition(run: Recovery, *, in_halves: bool) -> None:
+    followers = _followers(run)
+    size = len(run.members(run.leader).voters) // 2 if in_halves else 1
+    side = sorted([run.leader, *followers][: max(1, size)])
+    partition = acts.Partition((tuple(side),))
+    subject = "the partition changes, and" if run.world.network.groups else "a partition"
+    run.play(f"{subject} separates {run.names(side)} from the others", partition)
+    _serve(run)
+
+
+def _end_faults(run: Recovery) -> None:
+    if not acts.Heal().why_not(run.world):
+        run.play("the network heals", acts.Heal())
+    run.play("the failed servers return", *_possible(run, acts.Restart, acts.Resume))
+
+
+def _repair(run: Recovery) -> None:
+    _end_faults(run)
+    _require(run.texts, "all servers and links already work")
+    run.settle()
+
+
+def _two_candidates(run: Recovery) -> str:
+    world = run.world
+    able = [server for server in run.running if not run.has_role(server, Leader)]
+    pairs = [(a, b) for a in able for b in able if a != b and run.term(a) == run.term(b)]
+    _require(pairs, "no two running followers have the same term")
+    pair = max(pairs, key=lambda pair: run.term(pair[0]))
+    voters = [server for server in run.running if server not in pair]
+    camps, term = {pair[0]: voters[::2], pair[1]: voters[1::2]}, run.term(pair[0]) + 1
+    timeouts = [acts.Elect(at) if run.is_whiteboard else acts.Timeout(at) for at in pair]
+    run.play(f"{run.names(pair)} time out at once", *timeouts)
+    _ask_camps(run, camps)
+    votes = [host.server.voted_for for at, host in world.hosts.items() if run.term(at) == term]
+    first, second = map(votes.count, pair)
+    if not (first or second):
+        run.play("the others still hear from a leader, so no election begins")
+        return "The timeouts have started no election."
+    score = f"the votes for {run.name(pair[0])} and {run.name(pair[1])} were {first} to {second}"
+    run.play("each of the others answers the request that arrives first")
+    is_decided = run.leader in pair
+    run.settle()
+    if is_decided:
+        return f"Only one could win: {score}."
+    return f"Neither won: {score}.{' A later timeout decided.' if run.working_leader else ''}"
+
+
+def _ask_camps(run: Recovery, camps: dict[int, list[int]]) -> None:
+    """Let the vote requests of each candidate reach the voters of its camp first."""
+    world = run.world
+    if run.is_whiteboard:
+        for candidate, camp in camps.items():
+            if voters := tuple(voter for voter in camp if voter in run.peers(candidate)):
+                play_move(world, acts.ReachVoters(candidate, voters))
+        return
+
+    def is_for_other_camp(flight: Flight) -> bool:
+        is_request = isinstance(flight.message, messages.RequestVoteRequest)
+        return is_request and flight.target not in (*camps, *camps.get(flight.source, world.hosts))
+
+    delayed: set[int] = set()
+    while flight := _await_flight(
+        run, lambda f: is_for_other_camp(f) and f.id not in delayed, 0.15
+    ):
+        delayed.add(flight.id)
+        perform(world, acts.Delay(selector_of(flight), world.network.quality.latency_us[1]))
+
+
+def _await_flight(
+    run: Recovery, is_wanted: Callable[[Flight], bool], timeouts: float = 1
+) -> Flight | None:
+    def find() -> Flight | None:
+        moving = (f for f in run.world.flights.values() if not isinstance(f, HeldFlight))
+        return next(filter(is_wanted, moving), None)
+
+    run.wait(find, timeouts)
+    return find()
+
+
+def _intercept(run: Recovery, is_wanted: Callable[[Flight], bool]) -> Flight:
+    """Let the leader copy its log, and stop when a wanted message is on its way."""
+    if run.is_whiteboard and (peers := run.peers(_leader(run))):
+        perform(run.world, acts.Copy(run.leader, peers))
+    flight = _await_flight(run, is_wanted)
+    _require(flight, "the leader reaches too few followers")
+    assert flight is not None
+    return flight
+
+
+def _write(run: Recovery) -> None:
+    _leader(run)
+    run.write()
+    run.settle()
+
+
+def _read(run: Recovery, *, at_follower: bool) -> str:
+    server = _followers(run)[-1] if at_follower else _leader(run)
+    world = run.world
+    client = run.send(acts.Request(read_command(world, world.cluster.options.machine), server))
+    run.wait(lambda: not any(client in (f.source, f.target) for f in world.flights.values()), 1)
+    world.finish_move()
+    run.play(f"{run.name(client)} sends a read to {run.name(server)}")
+    if world.clients[client].operation:
+        run.settle()
+    reader = world.clients[client]
+    return "" if reader.operation else f"The answer came from {run.name(reader.leader)}."
+
+
+def _retry_at_new_leader(run: Recovery) -> str:
+    run.elect()
+    leader = _leader(run)
+    server = run.world.hosts[leader].server
+    is_pending = server.commit_index < server.log.last_index
+    if not (run.waiting and is_pending and server.log.last_term == server.current_term):
+        run.write()
+    result = _intercept(run, lambda flight: isinstance(flight.message, messages.ClientResponse))
+    text = f"{run.name(leader)} commits, but its response to {run.name(result.target)} is lost"
+    run.play(text, acts.Drop(selector_of(result)))
+    return _crash_leader(run)
+
+
+def _duplicate_request(run: Recovery) -> None:
+    client = run.send(next_request(run.world, _leader(run)))
+    if request := _await_flight(run, lambda flight: flight.source == client):
+        text = f"the network duplicates a request of {run.name(client)}"
+        run.play(text, acts.Duplicate(selector_of(request)))
+    run.settle()
+
+
+def _late_entries(run: Recovery) -> str:
+    run.elect()
+    _leader(run)
+    run.write()
+    peers = run.peers(run.leader)
+    late = _intercept(run, lambda f: f.target in peers and bool(getattr(f.message, "entries", ())))
+    follower, hosts = run.name(late.target), run.world.hosts
+    run.play(f"the AppendEntries request to {follower} is delayed", acts.Hold(selector_of(late)))
+    _write(run)
+    log = hosts[late.target].server.log
+    run.play(f"now the old request reaches {follower}", acts.Deliver(selector_of(late)))
+    verb = "has not changed" if hosts[late.target].server.log == log else "has changed"
+    return f"The late request {verb} the log of {follower}."
+
+
+def _prepare_change(run: Recovery) -> set[int]:
+    """Return the voters, after an earlier change has ended and the leader has committed in its term."""
+    run.elect()
+    if needs_repair := not run.working_leader or bool(run.world.network.groups):
+        _end_faults(run)
+        run.elect()
+    server = run.world.hosts[_leader(run)].server
+    if server.log.last_term != server.current_term:
+        run.write()
+        run.replicate()
+    elif server.commit_index < server.log.last_index or run.members(run.leader).joining:
+        run.replicate()
+    run.retry()
+    repair = "the faults end, and " if needs_repair else ""
+    run.merge_scenes(
+        f"First, {repair}a leader commits all its entries, including one of its own term."
+    )
+    return {*run.members(_leader(run)).voters}
+
+
+def _change_members(run: Recovery, voters: set[int], change: str) -> str:
+    leader, wanted = run.leader, tuple(sorted(voters))
+    run.play(f"{run.name(leader)} is asked to {change}", acts.ChangeMembers(wanted))
+    run.replicate()
+    server = run.world.hosts[leader].server
+    members = server.log.configuration_at(server.commit_index)
+    if members is None or members.voters != wanted or members.outgoing:
+        return "The change has not finished."
+    if run.leader != leader:
+        run.settle()
+        return f"{run.name(leader)} led until its removal was committed, and then stepped down."
+    return f"The change has finished, and a majority is {majority(len(voters))} of {len(voters)}."
+
+
+def _add_server(run: Recovery) -> str:
+    voters, hosts = _prepare_change(run), run.world.hosts
+    spare = [server for server, host in hosts.items() if host.is_up and server not in voters]
+    if not spare:
+        obstacle = acts.CreateServer().why_not(run.world)
+        _require(not obstacle, obstacle)
+        spare.append(play_move(run.world, acts.CreateServer()).part)
+    return _change_members(run, {*voters, spare[0]}, f"add {run.name(spare[0])}")
+
+
+def _remove_server(run: Recovery, *, is_leader: bool) -> str:
+    voters = _prepare_change(run)
+    _require(len(voters) > 1, "a cluster needs at least one voter")
+    server = run.leader if is_leader else max(voters - {run.leader})
+    change = f"remove {'itself' if is_leader else run.name(server)}"
+    return _change_members(run, voters - {server}, change)
+
+
+FAULTS = (
+    Incident("Leader crashes", "the leader crashes", _crash_leader),
+    Incident("Follower crashes", "a follower crashes", _crash_follower),
+    Incident("Majority crashes", "a majority crashes", _crash_majority),
+    Incident("All crash and restart", "all servers crash and restart", _restart_all),
+    Incident("Leader is cut off", "the leader is cut off", partial(_partition, in_halves=False)),
+    Incident("Partition in halves", "the network splits", partial(_partition, in_halves=True)),
+    Incident("Two candidates at once", "two servers time out at once", _two_candidates),
+    Incident("Heal and restart", "all servers and links work again", _repair),
+)
+
+REQUESTS = (
+    Incident("A client writes", "a client writes", _write),
+    Incident("Read at the leader", "a client reads", partial(_read, at_follower=False)),
+    Incident(
+        "Read at a follower", "a client reads at a follower", partial(_read, at_follower=True)
+    ),
+    Incident("Retry at a new leader", "a client retries at a new leader", _retry_at_new_leader),
+    Incident("Duplicate request", "a request arrives twice", _duplicate_request),
+    Incident("Late AppendEntries", "old entries arrive late", _late_entries),
+    Incident("Add a server", "a server joins", _add_server),
+    Incident(
+        "Remove a follower", "a follower is removed", partial(_remove_server, is_leader=False)
+    ),
+    Incident("Remove the leader", "the leader is removed", partial(_remove_server, is_leader=True)),
+)

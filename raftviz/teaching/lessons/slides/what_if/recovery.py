@@ -1,0 +1,263 @@
+"""Continue a run until the cluster has a leader and its clients have responses, or until it is stuck.
+
+With the clock, timers cause the elections and retries. On the whiteboard, they are the moves that a timer would
+cause. All outcomes are read from the last state, because the servers can have bugs or changed rules.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+
+from raftviz.core.explain.receipts import entries_with, receipt_for, receipts_at, rival_receipts
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform, play_move
+from raftviz.core.sim.actions.possible_moves import next_request, reachable, whole_copy
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.repeats import skipped_indexes
+from raftviz.raft.log import Command
+from raftviz.raft.quorum import Configuration, is_quorum, majority_text
+from raftviz.raft.server import Leader
+from raftviz.system.word_lists import listed
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import moment_of, run_to
+from raftviz.teaching.lessons.slides.what_if.scene_run import SceneRun
+
+_MOST_ROUNDS = 5
+"""How many elections, copies or election timeouts a run waits for one result."""
+
+
+class Recovery(SceneRun):
+    """A run in which something happens to the cluster, and the servers and clients react."""
+
+    def __init__(self, start: Moment) -> None:
+        super().__init__(start)
+        self._commands = self.waiting
+        """The requests whose results the outcome gives."""
+
+    @property
+    def waiting(self) -> list[Command]:
+        """The requests without a response."""
+        clients = self.world.clients.values()
+        return [client.operation.command for client in clients if client.operation]
+
+    @property
+    def leader(self) -> int:
+        """The running leader with the highest term, or 0."""
+        host = leader_of(self.world.hosts)
+        return host.id if host else 0
+
+    @property
+    def running(self) -> list[int]:
+        """The running servers that can vote, beginning with the most up-to-date log."""
+        hosts = self.world.hosts
+        logs = {server: host.server.log for server, host in hosts.items() if host.is_up}
+        best = sorted(logs, key=lambda server: (-logs[server].last_term, -logs[server].last_index))
+        return [server for server in best if self.members(best[0]).has_vote(server)]
+
+    def members(self, server: int) -> Configuration:
+        """Return the configuration that a server uses."""
+        return self.world.cluster.configuration_of(self.world.hosts[server].server)
+
+    def term(self, server: int) -> int:
+        """Return the current term of a server."""
+        return self.world.hosts[server].server.current_term
+
+    def names(self, servers: Iterable[int]) -> str:
+        """Return servers in words, such as “S1 and S2”."""
+        return listed(map(self.name, sorted(servers)))
+
+    def peers(self, server: int) -> tuple[int, ...]:
+        """Return the other running members with which a server can exchange messages."""
+        hosts, is_cut = self.world.hosts, self.world.network.is_cut
+        others = (other for other in self.members(server).members if other != server)
+        running = (other for other in others if hosts[other].is_up)
+        return tuple(to for to in running if not (is_cut(server, to) or is_cut(to, server)))
+
+    def _reaches_majority(self, server: int) -> bool:
+        return is_quorum((server, *self.peers(server)), self.members(server))
+
+    @property
+    def working_leader(self) -> int:
+        """The leader, if it reaches a majority and no server with a higher term. Otherwise 0."""
+        leader = self.leader
+        if not (leader and self._reaches_majority(leader)):
+            return 0
+        is_stale = any(self.term(peer) > self.term(leader) for peer in self.peers(leader))
+        return 0 if is_stale else leader
+
+    def play(self, text: str, *actions: acts.Action) -> None:
+        """Make a scene of these actions."""
+        for action in actions:
+            play_move(self.world, action)
+        self.end_scene(text, tells_effects=False)
+
+    def wait(self, is_done: Callable[[], object], timeouts: float = _MOST_ROUNDS) -> None:
+        """Simulate until a condition holds, but at most for this number of election timeouts."""
+        world = self.world
+        end_us = world.time_us + timeouts * world.current_settings.election_timeout_us[1]
+        if not is_done():
+            run_to(world, lambda _: is_done() or world.next_us() > end_us)
+
+    def send(self, request: acts.Action) -> int:
+        """Let a client send a request whose result belongs to the outcome, and return the client."""
+        client = perform(self.world, request).part
+        self._commands += [command for command in self.waiting if command.client == client]
+        return client
+
+    def write(self) -> None:
+        """Let a client send a new command to the leader, if there is one."""
+        if leader := self.leader:
+            hosts = self.world.hosts
+            log = hosts[leader].server.log
+            client = self.send(next_request(self.world, leader))
+            self.wait(lambda: hosts[leader].server.log is not log, 1)
+            self.world.finish_move()
+            verb = "books at" if self.world.cluster.options.machine == "seats" else "writes to"
+            self.play(f"{self.name(client)} {verb} {self.name(leader)}")
+
+    def _campaign(self, server: int) -> None:
+        """Let a server try to become the leader now. A stale leader first learns the current term."""
+        world, peers = self.world, self.peers(server)
+        if not self.is_whiteboard:
+            perform(world, acts.Timeout(server))
+            self.wait(lambda: self.has_role(server, Leader), 0.4)
+        elif self.has_role(server, Leader):
+            self._copy(server)
+        else:
+            play_move(world, acts.Elect(server, peers or None))
+
+    def elect(self) -> None:
+        """Unless the cluster has a working leader, play elections until it has one, or cannot get one."""
+        if self.working_leader:
+            return
+        able = [*filter(self._reaches_majority, self.running)]
+        if not self.is_whiteboard:
+            self.wait(lambda: self.working_leader, _MOST_ROUNDS if able else 1.2)
+        elif able:
+            for server in sorted(able * 3, key=able.index):
+                if not self.working_leader:
+                    self._campaign(server)
+        else:
+            led = (self.leader, *self.peers(self.leader)) if self.leader else ()
+            if orphans := [server for server in self.running if server not in led]:
+                self._campaign(orphans[0])
+        if winner := self.working_leader:
+            self.play(f"after a timeout, {self.name(winner)} wins an election")
+        else:
+            self.play("time passes, but no server gets a majority")
+
+    def winner_without(self, command: Command) -> int:
+        """Return a server that lacks a command, and would win if it timed out first. Otherwise return 0."""
+        for server in self.running:
+            if not entries_with(command, self.world.hosts[server]):
+                trial = Recovery(moment_of(self.world))
+                for _ in range(2):  # In the first election, it may only learn the current term.
+                    trial._campaign(server)
+                    if trial.working_leader == server:
+                        return 0 if entries_with(command, trial.world.hosts[server]) else server
+        return 0
+
+    def _copy(self, leader: int) -> None:
+        if followers := reachable(self.world, acts.Copy, leader):
+            play_move(self.world, whole_copy(self.world, leader, followers))
+
+    def replicate(self) -> None:
+        """Let the leader copy its log and its commitIndex. Each configuration gets a scene of its own."""
+        for _ in range(_MOST_ROUNDS):
+            if not (leader := self.leader):
+                return
+            members, hosts, peers = self.members(leader), self.world.hosts, self.peers(leader)
+            logs = {peer: hosts[peer].server.log for peer in peers}
+            self._replicate_with(leader, members)
+            if (following := self.members(leader)) == members:
+                copies = [peer for peer in peers if hosts[peer].server.log != logs[peer]]
+                verb = "copies its log to" if copies else "sends heartbeats to"
+                receivers = self.names(copies or peers)
+                deed = f"{verb} {receivers}" if peers else "reaches no other server"
+                self.play(f"{self.name(leader)} {deed}")
+                return
+            lists = "the old and the new voters" if following.outgoing else "only the new voters"
+            self.play(f"{self.name(leader)} copies its log, and then appends an entry with {lists}")
+
+    def _replicate_with(self, leader: int, members: Configuration) -> None:
+        def is_done() -> bool:
+            if self.leader != leader or self.members(leader) != members:
+                return True
+            if members.joining:
+                return False
+            servers = [self.world.hosts[at].server for at in (leader, *self.peers(leader))]
+            last_index = servers[0].log.last_index
+            return all((s.leader_id, s.commit_index) == (leader, last_index) for s in servers)
+
+        if self.is_whiteboard:
+            self._copy(leader)
+            if not is_done():
+                self._copy(leader)
+        else:
+            self.wait(is_done, 0.6)
+
+    def settle(self) -> None:
+        """Play the election, the copies and the clients' retries that are due."""
+        if self.leader and not self.working_leader and self.waiting:
+            self.replicate()
+        self.elect()
+        if self.working_leader:
+            self.replicate()
+        self.retry()
+
+    def retry(self) -> None:
+        """If the cluster has a working leader, let the waiting clients repeat their requests."""
+        if (leader := self.working_leader) and (waiting := self.waiting):
+            clients = listed(self.name(command.client) for command in waiting)
+            if self.is_whiteboard:
+                retries = (acts.Wake(-command.client, leader) for command in waiting)
+                verb = "ask" if waiting[1:] else "asks"
+                self.play(
+                    f"without a response, {clients} {verb} again, at {self.name(leader)}", *retries
+                )
+                self.replicate()
+            else:
+                self.wait(lambda: not any(c in waiting for c in self.waiting), 4 * _MOST_ROUNDS)
+                self.play(f"{clients} must wait for a response, and ask again if none comes")
+
+    def outcome(self) -> str:
+        """Say who leads, and what became of the requests."""
+        return " ".join([self._leadership(), *self._results()])
+
+    def _leadership(self) -> str:
+        if leader := self.working_leader:
+            stale = [at for at in self.running if at != leader and self.has_role(at, Leader)]
+            unaware = f", but this news has not reached {self.names(stale)}" if stale else ""
+            return f"{self.name(leader)} leads{unaware}."
+        if not self.running:
+            return "No voter is running."
+        if any(map(self._reaches_majority, self.running)):
+            return "No server has won an election yet."
+        needed = majority_text(self.members(self.leader or self.running[0]))
+        return f"No server reaches a majority, which needs {needed} servers."
+
+    def _results(self) -> Iterator[str]:
+        now = moment_of(self.world)
+        if broken := [r for r in (*receipts_at(now), *rival_receipts(now)) if r.is_broken]:
+            yield f"The response “{broken[0].text}” does not hold."
+        by_result: dict[tuple[str, str], list[str]] = {}
+        for command in self._commands:
+            by_result.setdefault(self._result(now, command), []).append(self.name(command.client))
+        for (singular, plural), clients in by_result.items():
+            yield f"{listed(clients)} {plural if clients[1:] else singular}."
+        if not (broken or by_result) and any(receipt.entry for receipt in receipts_at(now)):
+            yield "No confirmed request is lost."
+
+    def _result(self, now: Moment, command: Command) -> tuple[str, str]:
+        """Return what became of a request, as the predicate for one client and for several."""
+        if command in self.waiting:
+            return "still waits", "still wait"
+        receipt = receipt_for(now, command)
+        words = f"the response “{receipt.text}”" if receipt else "an error"
+        if receipt and receipt.passenger:
+            host = max(self.world.hosts.values(), key=lambda host: host.server.last_applied)
+            indexes = {entry.index for entry in entries_with(command, host)}
+            applied = {index for index in indexes if index <= host.server.last_applied}
+            seats = len(applied.difference(skipped_indexes(now, host)))
+            words = f"a ticket, but {seats} seats" if seats > 1 else "a ticket"
+            if seats == 1 < len(applied):
+                words = "one seat, despite the repetition"
+        return f"has {words}", f"each have {words}"

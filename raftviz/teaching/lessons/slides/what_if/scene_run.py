@@ -1,0 +1,52 @@
+"""A copy of a run that is simulated scene by scene, with a text for each scene."""
+
+from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.session.detour import checked_past
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.world import World
+from raftviz.raft.sentences import capitalized
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import moment_of
+
+_LONGEST_TEXT = 130
+"""If the text of a scene has more characters, it omits the effects, because a hall could not read them."""
+
+
+class SceneRun:
+    """Continues the position ``start``, whose own run does not change."""
+
+    def __init__(self, start: Moment) -> None:
+        self.checker = checked_past(start)
+        self.world = World.at(self.checker.history, time_us=start.time_us, watcher=self.checker)
+        self.is_whiteboard = start.network.is_whiteboard
+        self._moments = [moment_of(self.world)]
+        self.texts: list[str] = []
+
+    @property
+    def stops(self) -> list[Cursor]:
+        """The start, and the end of each of the ``texts``."""
+        return [Cursor(at.branch, at.count, at.time_us) for at in self._moments]
+
+    def end_scene(self, opening: str, *, tells_effects: bool = True) -> None:
+        """Make a scene of the events since the previous one, if there are any."""
+        before, after = self._moments[-1], moment_of(self.world)
+        if after.count > before.count:
+            text = move_text(before, after, is_decisive=False, opening=opening)
+            is_told = not opening or (tells_effects and len(text) <= _LONGEST_TEXT)
+            self.texts.append(text if is_told else f"{capitalized(opening)}.")
+            self._moments.append(after)
+
+    def merge_scenes(self, text: str) -> None:
+        """If there are several scenes so far, make them one."""
+        if self.texts[1:]:
+            self.texts = [text]
+            del self._moments[1:-1]
+
+    def has_role(self, server: int, role: type) -> bool:
+        """Return whether a server is running, and has this role."""
+        host = self.world.hosts[server]
+        return host.is_up and isinstance(host.server.role, role)
+
+    def name(self, address: int) -> str:
+        """Return the name of a server or a client. A new client gets its name with its first booking."""
+        return moment_of(self.world).naming.name(address)

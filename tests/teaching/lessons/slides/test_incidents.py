@@ -1,0 +1,87 @@
+"""An incident plays on to its outcome, with the clock and on the whiteboard."""
+
+import pytest
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster, moment_of
+from raftviz.teaching.lessons.slides.what_if.incidents import (
+    FAULTS,
+    REQUESTS,
+    ImpossibleIncidentError,
+)
+from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
+
+INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS}
+
+BOOKING = 'whiteboard on\nelect S1 with S2 S3 S4 S5\nrequest "book Bob" to S1\n'
+
+
+def end_of(statements: str) -> Moment:
+    session = Session.of_scenario(
+        parse_scenario(f"raft 1\ncluster 5 machine=seats no_op=off\n{statements}")
+    )
+    session.go_to_end()
+    return session.moment
+
+
+def outcome(now: Moment, *titles: str) -> str:
+    text = ""
+    for title in titles:
+        run = Recovery(now)
+        text, now = INCIDENTS[title].play(run), moment_of(run.world)
+    return text
+
+
+@pytest.mark.parametrize("is_whiteboard", [False, True])
+@pytest.mark.parametrize(
+    ("servers", "title", "words"),
+    [
+        (3, "Follower crashes", "S1 leads. Ann has a ticket."),
+        (5, "Majority crashes", "needs 3 servers. Ann still waits."),
+        (3, "All crash and restart", "leads."),
+        (3, "Leader is cut off", "has not reached S1. Ann has a ticket."),
+        (4, "Partition in halves", "No server reaches a majority"),
+        (5, "Partition in halves", "Ann has a ticket."),
+        (4, "Two candidates at once", "2 to 2. A later timeout decided."),
+        (5, "Two candidates at once", "Only one could win"),
+        (3, "Read at a follower", "The answer came from S1."),
+        (3, "Retry at a new leader", "Ann has one seat"),
+        (3, "Late AppendEntries", "has not changed"),
+        (3, "Add a server", "a majority is 3 of 4"),
+        (4, "Remove a follower", "a majority is 2 of 3"),
+        (3, "Remove the leader", "stepped down"),
+    ],
+)
+def test_the_outcome_in_a_fresh_cluster(
+    servers: int, title: str, words: str, is_whiteboard: bool
+) -> None:
+    now = fresh_cluster(end_of("").history.settings, servers, is_whiteboard=is_whiteboard)
+    assert words in outcome(now, title)
+
+
+@pytest.mark.parametrize(
+    ("copy", "words"),
+    [
+        ("", "The winner lacked Bob's booking"),
+        ("copy S1 -> S2", "survived, but S3 could have won without it"),
+        ("copy S1 -> S2 S3 but lose response", "Bob's booking survived."),
+    ],
+)
+def test_the_copies_decide_what_a_crash_does_to_a_booking(copy: str, words: str) -> None:
+    assert words in outcome(end_of(BOOKING + copy), "Leader crashes")
+
+
+@pytest.mark.parametrize("title", ["Retry at a new leader", "Duplicate request"])
+def test_without_sessions_a_repetition_takes_two_seats(title: str) -> None:
+    assert "but 2 seats" in outcome(end_of(f"{BOOKING}variant-on no_sessions"), title)
+
+
+def test_a_waiting_passenger_is_served_when_the_majority_returns() -> None:
+    assert "Bob has a ticket" in outcome(end_of(BOOKING), "Majority crashes", "Heal and restart")
+
+
+def test_an_impossible_incident_says_why() -> None:
+    with pytest.raises(ImpossibleIncidentError, match="a majority has already failed"):
+        outcome(end_of(BOOKING), "Majority crashes", "Majority crashes")
