@@ -27,6 +27,8 @@ class Incident(NamedTuple):
     title: str
     clause: str
     script: Callable[[Recovery], str | None]
+    keywords: str = ""
+    """Other words by which a teacher can search for it."""
 
     def play(self, run: Recovery) -> str:
         """Add the scenes to a run, and return the outcome. Raises ImpossibleIncidentError."""
@@ -311,25 +313,42 @@ def _remove_server(run: Recovery, *, is_leader: bool) -> str:
 
 
 FAULTS = (
-    Incident("Leader crashes", "the leader crashes", _crash_leader),
-    Incident("Follower crashes", "a follower crashes", _crash_follower),
-    Incident("Majority crashes", "a majority crashes", _crash_majority),
-    Incident("All crash and restart", "all servers crash and restart", _restart_all),
-    Incident("Leader is cut off", "the leader is cut off", partial(_partition, in_halves=False)),
+    Incident("Leader crashes", "the leader crashes", _crash_leader, "dies fails"),
+    Incident("Follower crashes", "a follower crashes", _crash_follower, "dies fails"),
+    Incident("Majority crashes", "a majority crashes", _crash_majority, "dies fails quorum"),
+    Incident(
+        "All crash and restart",
+        "all servers crash and restart",
+        _restart_all,
+        "power outage reboot",
+    ),
+    Incident(
+        "Leader is cut off",
+        "the leader is cut off",
+        partial(_partition, in_halves=False),
+        "partition isolated",
+    ),
     Incident("Partition in halves", "the network splits", partial(_partition, in_halves=True)),
-    Incident("Two candidates at once", "two servers time out at once", _two_candidates),
-    Incident("Heal and restart", "all servers and links work again", _repair),
+    Incident(
+        "Two candidates at once",
+        "two servers time out at once",
+        _two_candidates,
+        "tie split vote election",
+    ),
+    Incident("Heal and restart", "all servers and links work again", _repair, "returns comes back"),
 )
 
 REQUESTS = (
-    Incident("A client writes", "a client writes", _write),
+    Incident("A client writes", "a client writes", _write, "booking"),
     Incident("Read at the leader", "a client reads", partial(_read, at_follower=False)),
     Incident(
         "Read at a follower", "a client reads at a follower", partial(_read, at_follower=True)
     ),
     Incident("Retry at a new leader", "a client retries at a new leader", _retry_at_new_leader),
-    Incident("Duplicate request", "a request arrives twice", _duplicate_request),
-    Incident("Late AppendEntries", "old entries arrive late", _late_entries),
+    Incident("Duplicate request", "a request arrives twice", _duplicate_request, "message"),
+    Incident(
+        "Late AppendEntries", "old entries arrive late", _late_entries, "delayed reordered message"
+    ),
     Incident("Add a server", "a server joins", _add_server),
     Incident(
         "Remove a follower", "a follower is removed", partial(_remove_server, is_leader=False)

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.types import Heal
+from raftviz.teaching.lessons.slides.what_if.incidents import FAULTS, REQUESTS
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -24,7 +25,7 @@ from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, cluster_offers, server_offers
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
-from raftviz.ui.teaching.classes.what_if.other_runs import lost_message, other_size
+from raftviz.ui.teaching.classes.what_if.other_runs import incident_offers, lost_message, other_size
 
 NO_CLUSTER = "This slide has no cluster on which you could try something."
 
@@ -109,6 +110,8 @@ class WhatIfBar(QWidget):
         has_sliders = slide and slide.run and slide.run.current.story and not self._detours.current
         offers = [ask(context, show) for ask in (lost_message, another_rule, other_size)]
         offers.append(WhatIfOffer("An action…", self._actions, not has_sliders, label=""))
+        requests = partial(incident_offers, context, show, REQUESTS)
+        offers.append(WhatIfOffer("Clients or members…", requests, not has_sliders, label=""))
         if answer := show.other_answer.offer(show.visible_slide):
             offers.append(answer)
         return offers

@@ -123,7 +123,11 @@ def incident_offers(
 ) -> list[WhatIfOffer]:
     """Offer the same incidents in every position. One that cannot happen says why."""
     return [
-        WhatIfOffer(incident.title, partial(_play_incident, context, show, incident))
+        WhatIfOffer(
+            incident.title,
+            partial(_play_incident, context, show, incident),
+            keywords=f"{incident.clause} {incident.keywords}",
+        )
         for incident in incidents
     ]
 
