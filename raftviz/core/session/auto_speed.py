@@ -63,7 +63,7 @@ by a factor of at most e³, which is about 20.
 SLOWEST = 100.0
 """The lowest speed, in simulated µs per real second. It is above 0, so that playback never stops."""
 
-_MOVE_SPEED = MESSAGE_US / 1.0
+MOVE_SPEED = MESSAGE_US / 1.0
 """On the whiteboard, each message takes one second."""
 
 _MOST_REJECTED = 3
@@ -250,7 +250,7 @@ class SpeedLimits:
             left -= record.time_us > time_us
             if self._cursor.history.network_at(events.branch, events.count).is_whiteboard:
                 self._elections.clear()
-                self._add(SpeedLimit(record.time_us, record.time_us + REST_US, _MOVE_SPEED))
+                self._add(SpeedLimit(record.time_us, record.time_us + REST_US, MOVE_SPEED))
                 continue
             notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
             notable = notable or bool((milestone := events.milestone) and milestone.is_own)

@@ -47,6 +47,8 @@ class Playback:
     """The speed that a user or a lesson has chosen. None means *Auto*."""
     auto_speed: float = 0.1
     """The latest speed that *Auto* has computed, in simulated seconds per real second."""
+    haste: float = 1.0
+    """The factor by which a slide accelerates *Auto* speed on the way to its next stop."""
 
     @property
     def current_speed(self) -> Fraction:
@@ -60,7 +62,7 @@ class Playback:
         """
         if not self.playing:
             return 0.0
-        speed = self.auto_speed if self.speed is None else float(self.speed)
+        speed = self.auto_speed * self.haste if self.speed is None else float(self.speed)
         return min(wall_s, LONGEST_TICK_S) * US_PER_S * speed
 
     def change_speed(self, steps: int) -> None:

@@ -15,6 +15,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
 from raftviz.ui.shell.place_sizes import PlaceSizes
 from raftviz.ui.shell.presenter.mode import PresenterMode
+from raftviz.ui.shell.presenter.talk_keys import TalkKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -40,6 +41,7 @@ class Layouts(QObject):
         self._lessons, self._plans = context.get(LessonController), context.get(ClassPlans)
         self._sizes = PlaceSizes(window)
         self.presenter = PresenterMode(window, wear)
+        TalkKeys(window, self.presenter)
         self.lesson_view: LessonView | None = None
         self._wants_tools = False
         """Whether the user has asked for all tools during the open lesson."""

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from math import inf
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QRect, Qt, QTimer
+from PySide6.QtCore import QObject, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -15,7 +15,6 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.presenter.key_prompt import KeyPrompt
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
 from raftviz.ui.shell.presenter.stray_keys import StrayKeys
-from raftviz.ui.shell.presenter.talk_keys import TalkKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -30,7 +29,8 @@ END_TITLE = "The end"
 CONFIRM_END = "Press Esc again to end the presentation."
 TOO_SOON = "To show the answer, wait a second and press again."
 FIRST_SLIDE = "This is the first slide."
-LAST_SLIDE = "Press Esc twice to end the presentation."
+LAST_SLIDE = "There is no further slide. Page Up goes back."
+HOW_TO_END = "Press Esc twice to end the presentation."
 STILL_SEARCHING = "raftviz is still searching. Esc returns to the slide."
 NO_STEP = "There is no further step. Esc returns to the slide."
 
@@ -43,6 +43,9 @@ _REST_S = 1.0
 
 class PresenterMode(QObject):
     """Starts and ends the presenter mode. ``showing`` is True while the presenter mode is active."""
+
+    screens_filled = Signal()
+    """Emitted when the presenter mode has taken the screen, and when it has opened the ``console``."""
 
     def __init__(self, window: WindowParts, wear: Callable[[Theme | None], None]) -> None:
         """Create the controller. ``wear`` applies a theme, or for None the theme in the settings."""
@@ -64,7 +67,6 @@ class PresenterMode(QObject):
         StrayKeys(window, window.context.arrangement)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
-        self._keys = TalkKeys(window, self)
         self._projector = ""
         """The name of the screen that the teacher has chosen as the projector."""
         self._own_theme = PROJECTOR
@@ -89,13 +91,14 @@ class PresenterMode(QObject):
         """
         controller, show, run = self._window.context.session, self._plans.show, self._lessons.run
         is_asking = run is not None and run.current.question is not None
+        said = self.prompt.text
         self.prompt.hide()
         if show is not None:
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
             is_aside = show.detours.current or show.vote.story
             if show.is_at_end:
-                self.say(LAST_SLIDE)
+                self.say(HOW_TO_END if said == LAST_SLIDE else LAST_SLIDE)
             elif show.other_answer.is_searching:
                 self.say(STILL_SEARCHING)
             elif is_asking and is_shown and is_hasty and not is_aside:
@@ -162,7 +165,9 @@ class PresenterMode(QObject):
         self.prompt.hide()
         overlay.toggle()
         if overlay.isVisible():
-            self._window.context.modes.enter(Mode(leaving, overlay.isVisible, overlay.toggle))
+            # A hint would be hidden by the blank screen, or take room from the text that the class reads.
+            mode = Mode(leaving, overlay.isVisible, overlay.toggle)
+            self._window.context.modes.enter(mode, has_hint=self.showing or overlay is self.blank)
 
     def _begin(self) -> None:
         window, plans = self._window, self._plans
@@ -176,7 +181,7 @@ class PresenterMode(QObject):
         self._wear(PROJECTOR)
         window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
         window.canvas.setFocus()
-        self._keys.follow_focus()
+        self.screens_filled.emit()
         if plans.show is not None:
             plans.show.begin_class()
         plans.slide_shown.emit()
@@ -238,7 +243,7 @@ class PresenterMode(QObject):
         fill(window, projector)
         self._set_console(Console(window.context, self._plans, self._own_theme))
         assert self.console is not None
-        self.console.installEventFilter(self._keys)
+        self.screens_filled.emit()
         fill(self.console, next(screen for screen in screens if screen is not projector))
         self.console.refresh()
 

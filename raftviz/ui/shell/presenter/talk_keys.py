@@ -15,11 +15,11 @@ from shiboken6 import isValid
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.number_input import DigitsInput
+from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 
 if TYPE_CHECKING:
-    from raftviz.ui.shell.presenter.mode import PresenterMode
     from raftviz.ui.teaching.classes.slide_show import SlideShow
     from raftviz.ui.teaching.lessons.step_sliders import StepSliders
 
@@ -39,7 +39,7 @@ _Effect = Callable[[], object]
 class TalkKeys(QObject):
     """Watches the windows and the widget with the focus, because a filter for all events would be slow."""
 
-    def __init__(self, window: WindowParts, presenter: "PresenterMode") -> None:
+    def __init__(self, window: WindowParts, presenter: PresenterMode) -> None:
         super().__init__(window)
         self._window, self._presenter = window, presenter
         self._plans = window.context.get(ClassPlans)
@@ -47,9 +47,15 @@ class TalkKeys(QObject):
         window.installEventFilter(self)
         application = QApplication.instance()
         assert isinstance(application, QApplication)
-        application.focusChanged.connect(self.follow_focus)
+        application.focusChanged.connect(self._follow_focus)
+        presenter.screens_filled.connect(self._follow_screens)
 
-    def follow_focus(self) -> None:
+    def _follow_screens(self) -> None:
+        if self._presenter.console is not None:
+            self._presenter.console.installEventFilter(self)
+        self._follow_focus()
+
+    def _follow_focus(self) -> None:
         """During a talk, get each key before the widget with the focus does."""
         if self._focused is not None and isValid(self._focused):
             self._focused.removeEventFilter(self)

@@ -13,6 +13,7 @@ from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
+from raftviz.teaching.lessons.slides.stop_pace import StopPace
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -59,6 +60,8 @@ class SlideShow(QObject):
         """The index of the last stop that the class has seen."""
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
+        self._pace: StopPace | None = None
+        """The pace of this playback, if it shows moves of the whiteboard."""
         self.is_at_end = False
         """Whether the class sees the end screen, which follows the last slide of a talk."""
         self._is_presenting = is_presenting
@@ -175,6 +178,12 @@ class SlideShow(QObject):
         if shown.session.playback.playing:
             return None if self._target is None else shown.stops[self._target]
         return shown.current_stop
+
+    @property
+    def is_hurrying(self) -> bool:
+        """Whether the moves that the text of ``stop`` sums up are still playing. This takes a few seconds."""
+        stop, is_auto = self.stop, self._session.session.playback.speed is None
+        return bool(self._pace and is_auto and stop and (stop.sentence or stop.state))
 
     @property
     def panels(self) -> tuple[str, ...]:
@@ -353,8 +362,8 @@ class SlideShow(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, such as “show the next slide”."""
-        if self.other_answer.has_ended_page:
-            return "continue the talk"
+        if self.other_answer.is_paged:
+            return self.other_answer.forward_text
         if self.detours.current:
             return self.detours.forward_text
         if self._is_playing_freely:
@@ -397,8 +406,9 @@ class SlideShow(QObject):
 
     def forward(self) -> None:
         """Finish what is playing, or else play to the next stop. After the last stop, show the next slide."""
-        if self.other_answer.has_ended_page:
-            self.detours.leave()
+        if self.other_answer.is_paged:
+            if self.other_answer.forward():
+                return
         elif self.is_at_end or self.detours.forward():
             return
         if self._is_playing_freely:
@@ -419,8 +429,7 @@ class SlideShow(QObject):
         elif self._is_presenting() and not self.is_at_end:
             self.detours.leave()
             self.vote.close()
-            if self._target is not None and self.shown is not None:
-                self._arrive(self.shown, self._target)
+            self._skip_playback()
             self._session.pause()
             self._show_end(shown=True)
         else:
@@ -458,9 +467,7 @@ class SlideShow(QObject):
         if self.is_at_end:
             self.leave_end()
             return
-        story = self.detours.story
-        if story and self.other_answer.is_paged and story.run.scene >= 0:
-            self.detours.step(back=True)
+        if self.other_answer.back():
             return
         self.other_answer.forget()
         if self.detours.leave():
@@ -525,6 +532,9 @@ class SlideShow(QObject):
         self._lessons.follower.is_paused = True
         self._refresh(shown)
         self._target = index
+        network = shown.session.history.network_at(stop.cursor.branch, stop.cursor.count)
+        if shown.session.is_on_whiteboard and network.is_whiteboard:
+            self._pace = StopPace.between(start, stop.cursor)
         self._session.play()
 
     def _follow(self) -> None:
@@ -532,17 +542,22 @@ class SlideShow(QObject):
         shown, target = self.shown, self._target
         if shown is None or target is None:
             return
-        if shown.session.time_us >= int(shown.stops[target].cursor.time_us):
+        end_us = self._pace.end_us if self._pace else shown.stops[target].cursor.time_us
+        if shown.session.time_us >= int(end_us):
             self._arrive(shown, target)
         elif not shown.session.playback.playing:
             self._stop_playing()
+        elif self._pace and self.is_hurrying:
+            shown.session.playback.haste = self._pace.haste_at(shown.session.count)
 
     def _skip_playback(self) -> None:
         if self.shown is not None and self._target is not None:
             self._arrive(self.shown, self._target)
 
     def _stop_playing(self) -> None:
-        self._target, self._lessons.follower.is_paused = None, False
+        self._target, self._pace, self._lessons.follower.is_paused = None, None, False
+        if self.shown is not None:
+            self.shown.session.playback.haste = 1.0
 
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.base.widgets.number_input import DigitsInput
-from raftviz.ui.shell.presenter.mode import END_TITLE, FIRST_SLIDE, LAST_SLIDE, TOO_SOON
+from raftviz.ui.shell.presenter.mode import END_TITLE, FIRST_SLIDE, HOW_TO_END, LAST_SLIDE, TOO_SOON
 from raftviz.ui.shell.presenter.talk_keys import RUNNING, SLIDER_AT_END
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from tests.teaching.lessons.slider_lessons import plan_text
@@ -64,11 +64,35 @@ class TestOneScreen:
             click_remote(person, key)
             assert (blank.isVisible(), show.stop) == (False, show.shown.stops[2]), key
 
+    def test_without_a_plan_b_blanks_the_screen_and_leaves_no_hint(self, person: Person) -> None:
+        click_remote(person, "F11", "B")
+        assert person.window.presenter.blank.isVisible()
+        click_remote(person, "B")
+        assert not person.window.mode_hint.text()
+
+    def test_a_sentence_appears_with_its_picture_within_three_seconds(self, person: Person) -> None:
+        show = present(person, "class-of-45-minutes", 0, 1)
+        click_remote(person, "PgDown")
+        person.wait(1)
+        assert not person.window.controller.caption.strip()
+        person.wait(2, frames=20)
+        assert not person.session.playback.playing
+        assert person.window.controller.caption == show.shown.stops[2].sentence
+
+    def test_no_playback_remains_to_skip_once_the_picture_rests(self, person: Person) -> None:
+        show = present(person, "class-of-45-minutes", 0)
+        click_remote(person, "PgDown")
+        person.wait(0.7)
+        click_remote(person, "PgDown")
+        assert show.stop is show.shown.stops[2]
+
     def test_no_key_for_next_leads_past_the_end_screen(self, person: Person) -> None:
         show = present(person, "figure-8", 0, -1)
         for key in ("F12", "F12", "PgDown", "Right", "Down", "Space"):
             click_remote(person, key)
             assert END_TITLE in projected(person)
+        assert HOW_TO_END in projected(person)
+        click_remote(person, "PgDown")
         assert LAST_SLIDE in projected(person)
         click_remote(person, "PgUp")
         assert END_TITLE not in projected(person)

@@ -46,6 +46,16 @@ def watch(person: Person, show: SlideShow) -> None:
         person.wait(1)
 
 
+def page_to_harm(person: Person, show: SlideShow) -> None:
+    """Play each move of the wrong answer, and check that it waits for its key."""
+    watch(person, show)
+    for scene in range(len(person.session.texts)):
+        assert person.session.scene == scene - 1
+        press(person, "present-next")
+        watch(person, show)
+    assert show.detours.endings is None
+
+
 @pytest.mark.parametrize(
     "slide",
     [DECISION, MOMENT, deciding("RequestVote S3 -> S2")],
@@ -55,8 +65,9 @@ def test_after_the_answer_page_down_plays_the_harm(person: Person, tmp_path: Pat
     show = reveal(person, tmp_path, slide + PAGED)
     answer = show.stop
     press(person, "present-next")
-    watch(person, show)
+    page_to_harm(person, show)
     assert person.session.violations
+    press(person, "present-next")
     assert show.detours.endings.isVisible()
     press(person, "present-next")
     assert not show.detours.current
@@ -67,10 +78,12 @@ def test_after_the_answer_page_down_plays_the_harm(person: Person, tmp_path: Pat
 def test_the_arrows_lead_through_the_harm_and_out_of_it(person: Person, tmp_path: Path) -> None:
     show = reveal(person, tmp_path, DECISION + PAGED)
     click_remote(person, "F11", "Right")
-    watch(person, show)
+    page_to_harm(person, show)
+    click_remote(person, "Right", "Left")
+    assert (show.detours.story.run.is_over, show.detours.endings) == (True, None)
     click_remote(person, "Left")
     assert not show.detours.story.run.is_over
-    click_remote(person, "Right", "Right")
+    click_remote(person, *["Right"] * 4)
     assert show.number == 1
 
 

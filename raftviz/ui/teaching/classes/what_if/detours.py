@@ -154,6 +154,12 @@ class Detours(QObject):
         self.show(story.run, title, story.opening)
         self._controller.play()
 
+    def retell(self, story: WhatIfStory) -> None:
+        """Give the displayed run the sentences and the endings of this story."""
+        self._story = story
+        self._follow_story()
+        self.changed.emit()
+
     def _follow_story(self) -> None:
         story = self.story
         if story and story.caption != self._controller.caption:

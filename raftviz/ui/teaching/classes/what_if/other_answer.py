@@ -4,6 +4,7 @@ from collections.abc import Generator
 from functools import partial
 from time import perf_counter
 
+import attrs
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.detour import Detour
@@ -31,8 +32,8 @@ class OtherAnswer(QObject):
         """The still picture that the class sees during the search."""
         self._played: set[tuple[int, int]] = set()
         """The places of the questions whose wrong answer the class has seen since the slide was opened."""
-        self._paged_title: str | None = None
-        """The title of the what-if that the forward key has begun."""
+        self._paged: WhatIfStory | None = None
+        """The story that the forward key has begun."""
         detours.changed.connect(self._follow)
 
     def offer(self, slide: PreparedSlide | None) -> WhatIfOffer | None:
@@ -61,8 +62,7 @@ class OtherAnswer(QObject):
         """Play the wrong answer as a part of the talk. Return False if none is due."""
         if (asked := self.due_on(slide)) is None or asked.worst_answer is None:
             return False
-        self._show(asked, asked.worst_answer)
-        self._paged_title = self._detours.title
+        self._show(asked, asked.worst_answer, is_paged=True)
         return True
 
     def forget(self) -> None:
@@ -77,40 +77,78 @@ class OtherAnswer(QObject):
     @property
     def is_paged(self) -> bool:
         """Whether the window shows the story that ``page`` has begun."""
-        return self._detours.story is not None and self._detours.title == self._paged_title
+        return self._paged is not None and self._paged.run is self._detours.current
 
     @property
-    def has_ended_page(self) -> bool:
-        """Whether the story that ``page`` has begun is over, so that the talk goes on."""
+    def forward_text(self) -> str:
+        """What ``forward`` does now."""
         story = self._detours.story
-        return self.is_paged and story is not None and story.run.is_over
+        if story and not story.run.has_shown(len(story.run.texts) - 1):
+            return "skip the playback" if story.run.is_time_moving else "play the next move"
+        return "continue the talk" if story is self._paged else "show Raft's ending beside this one"
+
+    def forward(self) -> bool:
+        """Play one move of the paged story, or show its endings. After them, leave it and return False."""
+        detours, story = self._detours, self._paged
+        assert story is not None
+        run = story.run
+        is_starting = run.is_time_moving and (run.scene < 0 or run.cursor in run.stops)
+        if is_starting or (run.scene >= 0 and not run.has_shown(run.scene)):
+            detours.step()
+        elif run.scene + 1 < len(run.texts):
+            run.rewind(run.scene + 1)
+            if not run.playback.playing:
+                detours.toggle_clock()
+        elif detours.story is story and run.is_over:
+            detours.leave()
+        else:
+            detours.step()
+            detours.retell(story)
+        return self.is_paged
+
+    def back(self) -> bool:
+        """Show the previous move of the paged story. Return False if there is none."""
+        story = self._paged
+        if story is None or not self.is_paged or story.run.scene < 0:
+            return False
+        if self._detours.story is story:
+            self._detours.retell(_only_moves(story))
+        else:
+            self._detours.step(back=True)
+        return True
 
     def _follow(self) -> None:
-        if self._detours.current is None:
-            self._paged_title = None
         if self._waiting is not None and self._detours.current is not self._waiting:
             self._waiting = None
             self._search.stop()
 
-    def _show(self, asked: AskedQuestion, value: float) -> None:
-        detours, slide, self._paged_title = self._detours, asked.slide, None
+    def _show(self, asked: AskedQuestion, value: float, *, is_paged: bool = False) -> None:
+        detours, slide = self._detours, asked.slide
         title = f"What if the answer is “{answer_words(asked.question, value)}”?"
         if asked.can_follow(value):
             self._played.add(asked.place)
             if asked.decision is not None:
                 detours.show(waiting := Detour(slide.session), title, SEARCHING)
                 self._waiting = waiting
-            self._search.begin_now(self._telling(asked, value, title))
+            self._search.begin_now(self._telling(asked, value, title, is_paged=is_paged))
         elif slide.shows_cluster and not slide.session.is_recording:
             detours.show(Detour(slide.session), title, asked.verdict(value))
         else:
             detours.refused.emit(asked.verdict(value))
 
     def _telling(
-        self, asked: AskedQuestion, value: float, title: str
+        self, asked: AskedQuestion, value: float, title: str, *, is_paged: bool
     ) -> Generator[None, None, None]:
         played = yield from following_answer(asked, value, "this answer")
         self._waiting = None
         outcome = f"“{answer_words(asked.question, value)}” is wrong. {asked.solution}"
         story = WhatIfStory(played.run, played.opening, outcome, played.endings)
-        self._detours.tell(story, title)
+        self._paged = story if is_paged else None
+        self._detours.tell(_only_moves(story) if is_paged else story, title)
+        if is_paged:
+            self._detours.toggle_clock()
+
+
+def _only_moves(story: WhatIfStory) -> WhatIfStory:
+    """Return a story that rests on its last move, so that the class can look at the harm."""
+    return attrs.evolve(story, outcome=story.run.texts[-1], endings=None)
