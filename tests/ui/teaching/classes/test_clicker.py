@@ -1,5 +1,6 @@
 """The keys of a presentation remote are enough to give a class."""
 
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -20,7 +21,7 @@ from tests.ui.teaching.classes.class_window import (
     person,
     projected,
 )
-from tests.ui.teaching.classes.what_if_bar import offered, present
+from tests.ui.teaching.classes.what_if_bar import offered
 from tests.ui.teaching.lessons.lesson_panel import panel
 from tests.ui.user import Person
 
@@ -31,6 +32,58 @@ __all__ = ["one_screen", "person"]
 PLANS = sorted(
     path.name.partition(".")[0] for path in Path(__file__).parents[4].glob("lessons/*.plan.md")
 )
+
+TALK = """---
+title: A short talk
+---
+
+- 5 min: **A vote**
+
+  ```{stops} bookmarks
+  start: There is no leader.
+  copied: Two servers have the entry.
+  crashed: S3 crashes.
+  ```
+
+  ```{moment}
+  at: 0 ms
+  ```
+
+  ```{session}
+  raft 1
+  cluster 3 seed=1 no_op=off
+  whiteboard on
+  bookmark "start"
+  elect S1 with S2 S3
+  request x=1 to S1
+  copy S1 -> S2
+  bookmark "copied"
+  timeout S3
+  reach S3 -> S2
+  bookmark "refused"
+  crash S3
+  bookmark "crashed"
+  ```
+
+  ```{decide}
+  message: RequestVote S3 -> S2
+  ```
+"""
+
+
+@pytest.fixture
+def talk(person: Person, tmp_path: Path) -> Callable[..., SlideShow]:
+    """Return a function that presents ``TALK`` at a stop. Stop 2 asks the question."""
+
+    def present(stop: int = 0) -> SlideShow:
+        path, plans = tmp_path / "class.plan.md", person.window.class_plans
+        path.write_text(TALK, encoding="utf-8")
+        plans.open(str(path))
+        plans.show.open(0, stop)
+        click_remote(person, "Shift+F5")
+        return plans.show
+
+    return present
 
 
 @pytest.mark.usefixtures("one_screen")
@@ -48,16 +101,16 @@ class TestOneScreen:
         click_remote(person, "B", "Home", "Left", "Up")
         assert (person.window.presenter.blank.isVisible(), show.number) == (False, 1)
 
-    def test_a_key_that_cannot_move_the_talk_says_why(self, person: Person) -> None:
-        show = present(person, "figure-8", 0, 2)
+    def test_a_key_that_cannot_move_the_talk_says_why(self, person: Person, talk) -> None:
+        show = talk(2)
         for key, text in (("PgDown", TOO_SOON), ("F5", RUNNING)):
             person.press(key)
             assert (person.window.presenter.prompt.text, show.stop) == (text, show.shown.stops[2])
         click_remote(person, "Home", "PgUp")
         assert FIRST_SLIDE in projected(person)
 
-    def test_on_a_blank_screen_a_key_only_shows_the_slide_again(self, person: Person) -> None:
-        show, blank = present(person, "figure-8", 0, 2), person.window.presenter.blank
+    def test_on_a_blank_screen_a_key_only_shows_the_slide_again(self, person: Person, talk) -> None:
+        show, blank = talk(2), person.window.presenter.blank
         for key in ("B", ".", "PgDown", "Left", "F5", "Esc"):
             click_remote(person, "B")
             assert blank.isVisible()
@@ -70,24 +123,27 @@ class TestOneScreen:
         click_remote(person, "B")
         assert not person.window.mode_hint.text()
 
-    def test_a_sentence_appears_with_its_picture_within_three_seconds(self, person: Person) -> None:
-        show = present(person, "class-of-45-minutes", 0, 1)
+    def test_a_sentence_appears_with_its_picture_within_three_seconds(
+        self, person: Person, talk
+    ) -> None:
+        show = talk()
         click_remote(person, "PgDown")
         person.wait(1)
-        assert not person.window.controller.caption.strip()
+        assert not any(stop.sentence in projected(person) for stop in show.shown.stops[:2])
         person.wait(2, frames=20)
         assert not person.session.playback.playing
-        assert person.window.controller.caption == show.shown.stops[2].sentence
+        assert show.shown.stops[1].sentence in projected(person)
 
-    def test_no_playback_remains_to_skip_once_the_picture_rests(self, person: Person) -> None:
-        show = present(person, "class-of-45-minutes", 0)
+    def test_no_playback_remains_to_skip_once_the_picture_rests(self, person: Person, talk) -> None:
+        show = talk(-1)
+        show.back()
         click_remote(person, "PgDown")
         person.wait(0.7)
         click_remote(person, "PgDown")
-        assert show.stop is show.shown.stops[2]
+        assert show.is_at_end
 
-    def test_no_key_for_next_leads_past_the_end_screen(self, person: Person) -> None:
-        show = present(person, "figure-8", 0, -1)
+    def test_no_key_for_next_leads_past_the_end_screen(self, person: Person, talk) -> None:
+        show = talk(-1)
         for key in ("F12", "F12", "PgDown", "Right", "Down", "Space"):
             click_remote(person, key)
             assert END_TITLE in projected(person)
@@ -98,8 +154,8 @@ class TestOneScreen:
         assert END_TITLE not in projected(person)
         assert show.stop is show.shown.stops[-1]
 
-    def test_in_a_what_if_left_and_right_step(self, person: Person) -> None:
-        show = present(person, "figure-8", 0)
+    def test_in_a_what_if_left_and_right_step(self, person: Person, talk) -> None:
+        show = talk()
         show.detours.perform(Crash(1))
         show.detours.rest()
         for key, is_up in (("Left", True), ("Right", False)):
@@ -107,13 +163,13 @@ class TestOneScreen:
             show.detours.rest()
             assert show.detours.current.moment.state.hosts[1].is_up == is_up
 
-    def test_a_key_offers_the_what_ifs_during_a_vote(self, person: Person) -> None:
-        present(person, "figure-8", 0, 2)
+    def test_a_key_offers_the_what_ifs_during_a_vote(self, person: Person, talk) -> None:
+        talk(2)
         click_remote(person, "7", "/")
         assert offered(person.window)
 
-    def test_a_text_field_keeps_its_keys(self, person: Person) -> None:
-        present(person, "figure-8", 0)
+    def test_a_text_field_keeps_its_keys(self, person: Person, talk) -> None:
+        talk()
         field = QLineEdit(person.window)
         field.show()
         field.setFocus()
@@ -123,11 +179,11 @@ class TestOneScreen:
 
 @pytest.mark.parametrize("screens", [1, 2])
 def test_the_arrows_and_home_page_from_the_field_of_a_poll(
-    person: Person, screens, request
+    person: Person, talk, screens, request
 ) -> None:
     if screens == 1:
         request.getfixturevalue("one_screen")
-    show = present(person, "figure-8", 0)
+    show = talk()
     for key, stop in {"Right": 3, "Down": 3, "Left": 1, "Up": 1, "Home": 0}.items():
         show.open(0, 2)
         click_remote(person, "0")
