@@ -229,6 +229,6 @@ def test_each_page_down_of_an_included_plan_shows_another_text(person: Person, p
         before = text
         click_remote(person, "PgDown")
         finish_search(show)
-        if person.session.playback.playing:
+        if person.session.is_time_moving:
             click_remote(person, "PgDown")
     assert show.is_at_end

@@ -154,6 +154,12 @@ class Detours(QObject):
         self.show(story.run, title, story.opening)
         self._controller.play()
 
+    def play_scene(self, scene: int) -> None:
+        """Play only this scene of the displayed story."""
+        if story := self.story:
+            self._controller.travel(partial(story.run.rewind, scene))
+            self._controller.play()
+
     def retell(self, story: WhatIfStory) -> None:
         """Give the displayed run the sentences and the endings of this story."""
         self._story = story

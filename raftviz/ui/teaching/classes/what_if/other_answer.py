@@ -96,9 +96,7 @@ class OtherAnswer(QObject):
         if is_starting or (run.scene >= 0 and not run.has_shown(run.scene)):
             detours.step()
         elif run.scene + 1 < len(run.texts):
-            run.rewind(run.scene + 1)
-            if not run.playback.playing:
-                detours.toggle_clock()
+            detours.play_scene(run.scene + 1)
         elif detours.story is story and run.is_over:
             detours.leave()
         else:
