@@ -442,6 +442,9 @@ def _end_widths(
         spare = free - (_logs_width(table, last) + last * _MOST_SPARE) * size
         return machine, floor(max(spare, room.needs.note * size))
     note = min(max(free - 8 * column, _NOTE * size), _WIDEST_NOTE * size)
+    beside_columns = free - _LEAST_COLUMNS * column - ceil(FOLD * size)
+    if not prefers_entries and beside_columns >= _SHORT_NOTE * size:
+        note = min(note, beside_columns)
     if room.is_what_if:
         note = min(note, max(free - _logs_width(table, last) * size, _SHORT_NOTE * size))
     note = min(note, free - (last * _TERM_ONLY * size if prefers_entries else 3 * column))
