@@ -130,9 +130,7 @@ class _StoryTeller:
     def clauses(self, opening: str) -> Iterator[_Clause]:
         """Yield the action, the loss of sold seats, and then the other effects in the order of their events."""
         yield from [(opening, "")] if opening else self._action()
-        for deletion in self._of_kind(MilestoneKind.OVERWRITE):
-            if sold := [*filter(None, map(self._ticket_holder, deletion.entries))]:
-                yield _deletion(deletion, f"{listed(sold)} despite {_tickets(sold)}")
+        yield from self._lost_seats()
         for server, host in self._before.state.hosts.items():
             old, new = host.server, self._after.state.hosts[server].server
             if new.current_term < old.current_term:
@@ -239,6 +237,11 @@ class _StoryTeller:
                 having = holders(effect.entries[0], self._after, self._after.count)
                 same = having.intersection(effect.servers) or {*effect.servers}
                 yield names(same), f"{'commit' if len(same) > 1 else 'commits'} {entries}"
+
+    def _lost_seats(self) -> Iterator[_Clause]:
+        for deletion in self._of_kind(MilestoneKind.OVERWRITE):
+            if sold := [*filter(None, map(self._ticket_holder, deletion.entries))]:
+                yield _deletion(deletion, f"{listed(sold)} despite {_tickets(sold)}")
 
     def _ticket_holder(self, entry: Entry) -> str:
         """Return the passenger who had a ticket for an entry before the move, or an empty text."""
