@@ -75,11 +75,26 @@ def test_the_copies_decide_what_a_crash_does_to_a_booking(copy: str, words: str)
 
 @pytest.mark.parametrize("title", ["Retry at a new leader", "Duplicate request"])
 def test_without_sessions_a_repetition_takes_two_seats(title: str) -> None:
-    assert "but 2 seats" in outcome(end_of(f"{BOOKING}variant-on no_sessions"), title)
+    assert "has 2 seats" in outcome(end_of(f"{BOOKING}variant-on no_sessions"), title)
 
 
 def test_a_waiting_passenger_is_served_when_the_majority_returns() -> None:
     assert "Bob has a ticket" in outcome(end_of(BOOKING), "Majority crashes", "Heal and restart")
+
+
+def test_a_ticket_on_its_way_arrives_after_the_crash_of_its_sender() -> None:
+    now = end_of(f"{BOOKING}copy S1 -> S2 S3 but hold result")
+    assert outcome(now, "Leader crashes").endswith("Bob has a ticket.")
+
+
+def test_a_passenger_whose_ticket_is_already_lost_is_the_one_who_retries() -> None:
+    now = end_of(f"{BOOKING}copy S1 -> S2 S3 but lose result")
+    assert outcome(now, "Retry at a new leader") == outcome(now, "Leader crashes")
+
+
+def test_a_change_waits_for_an_earlier_one_that_removes_the_leader() -> None:
+    now = end_of(f"{BOOKING}copy S1 -> S2 S3\nmembers S2 S3 S4")
+    assert "S2 led until its removal" in outcome(now, "Remove the leader")
 
 
 def test_an_impossible_incident_says_why() -> None:

@@ -138,10 +138,18 @@ def _repair(run: Recovery) -> None:
     run.settle()
 
 
-def _two_candidates(run: Recovery) -> str:
-    world = run.world
+def _rivals(run: Recovery) -> list[tuple[int, int]]:
+    """Return the pairs of servers that would be candidates in the same term."""
     able = [server for server in run.running if not run.has_role(server, Leader)]
-    pairs = [(a, b) for a in able for b in able if a != b and run.term(a) == run.term(b)]
+    return [(a, b) for a in able for b in able if a != b and run.term(a) == run.term(b)]
+
+
+def _two_candidates(run: Recovery) -> str:
+    if not _rivals(run):
+        _end_faults(run)
+        run.settle()
+        run.merge_scenes("First, all servers take part again, and learn the current term.")
+    world, pairs = run.world, _rivals(run)
     _require(pairs, "no two running followers have the same term")
     pair = max(pairs, key=lambda pair: run.term(pair[0]))
     voters = [server for server in run.running if server not in pair]
@@ -227,7 +235,11 @@ def _read(run: Recovery, *, at_follower: bool) -> str:
 def _retry_at_new_leader(run: Recovery) -> str:
     run.elect()
     leader = _leader(run)
-    server = run.world.hosts[leader].server
+    host = run.world.hosts[leader]
+    server = host.server
+    entries = (entry for command in run.waiting for entry in entries_with(command, host))
+    if not run.world.flights and any(entry.index <= server.last_applied for entry in entries):
+        return _crash_leader(run)  # A response is already lost.
     is_pending = server.commit_index < server.log.last_index
     if not (run.waiting and is_pending and server.log.last_term == server.current_term):
         run.write()
@@ -262,20 +274,19 @@ def _late_entries(run: Recovery) -> str:
 
 def _prepare_change(run: Recovery) -> set[int]:
     """Return the voters, after an earlier change has ended and the leader has committed in its term."""
-    run.elect()
-    if needs_repair := not run.working_leader or bool(run.world.network.groups):
-        _end_faults(run)
+    _end_faults(run)
+    repair = "The faults end. " if run.texts else ""
+    for _ in range(2):  # An earlier change can remove the leader.
         run.elect()
-    server = run.world.hosts[_leader(run)].server
-    if server.log.last_term != server.current_term:
-        run.write()
-        run.replicate()
-    elif server.commit_index < server.log.last_index or run.members(run.leader).joining:
-        run.replicate()
+        leader = _leader(run)
+        if run.world.hosts[leader].server.log.last_term != run.term(leader):
+            run.write()
+        server = run.world.hosts[leader].server
+        if server.commit_index < server.log.last_index or run.members(leader).joining:
+            run.replicate()
     run.retry()
-    repair = "the faults end, and " if needs_repair else ""
     run.merge_scenes(
-        f"First, {repair}a leader commits all its entries, including one of its own term."
+        f"{repair}A leader must first commit in its term, and finish any earlier change."
     )
     return {*run.members(_leader(run)).voters}
 

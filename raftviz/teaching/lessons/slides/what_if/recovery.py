@@ -10,10 +10,11 @@ from raftviz.core.explain.receipts import entries_with, receipt_for, receipts_at
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import next_request, reachable, whole_copy
-from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.actions.targets import held_flights, leader_of, selector_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft.log import Command
+from raftviz.raft.messages import ClientResponse
 from raftviz.raft.quorum import Configuration, is_quorum, majority_text
 from raftviz.raft.server import Leader
 from raftviz.system.word_lists import listed
@@ -72,6 +73,7 @@ class Recovery(SceneRun):
         return tuple(to for to in running if not (is_cut(server, to) or is_cut(to, server)))
 
     def _reaches_majority(self, server: int) -> bool:
+        """Return whether a server and its ``peers`` are a majority of its configuration."""
         return is_quorum((server, *self.peers(server)), self.members(server))
 
     @property
@@ -198,13 +200,23 @@ class Recovery(SceneRun):
         """Play the election, the copies and the clients' retries that are due."""
         if self.leader and not self.working_leader and self.waiting:
             self.replicate()
-        self.elect()
-        if self.working_leader:
+        for _ in range(2):  # A change of the members can remove the first winner.
+            self.elect()
+            if not self.working_leader:
+                break
             self.replicate()
+            if self.working_leader:
+                break
         self.retry()
 
     def retry(self) -> None:
         """If the cluster has a working leader, let the waiting clients repeat their requests."""
+        for flight in [*held_flights(self.world)]:
+            if isinstance(flight.message, ClientResponse):
+                text = (
+                    f"the response of {self.name(flight.source)} reaches {self.name(flight.target)}"
+                )
+                self.play(text, acts.Deliver(selector_of(flight)))
         if (leader := self.working_leader) and (waiting := self.waiting):
             clients = listed(self.name(command.client) for command in waiting)
             if self.is_whiteboard:
@@ -230,7 +242,7 @@ class Recovery(SceneRun):
         if not self.running:
             return "No voter is running."
         if any(map(self._reaches_majority, self.running)):
-            return "No server has won an election yet."
+            return "No leader has a majority yet."
         needed = majority_text(self.members(self.leader or self.running[0]))
         return f"No server reaches a majority, which needs {needed} servers."
 
@@ -257,7 +269,9 @@ class Recovery(SceneRun):
             indexes = {entry.index for entry in entries_with(command, host)}
             applied = {index for index in indexes if index <= host.server.last_applied}
             seats = len(applied.difference(skipped_indexes(now, host)))
-            words = f"a ticket, but {seats} seats" if seats > 1 else "a ticket"
-            if seats == 1 < len(applied):
-                words = "one seat, despite the repetition"
+            words = "a ticket"
+            if seats > 1:
+                words = f"{seats} seats, because these servers, unlike Raft, execute the repetition"
+            elif len(applied) > 1:
+                words = "one seat, because the repeated booking is skipped"
         return f"has {words}", f"each have {words}"
