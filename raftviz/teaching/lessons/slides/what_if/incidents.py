@@ -337,7 +337,7 @@ FAULTS = (
         "Leader is cut off",
         "the leader is cut off",
         partial(_partition, in_halves=False),
-        "partition isolated",
+        "partition isolated split brain two leaders",
     ),
     Incident("Partition in halves", "the network splits", partial(_partition, in_halves=True)),
     Incident(
@@ -346,7 +346,9 @@ FAULTS = (
         _two_candidates,
         "tie split vote election",
     ),
-    Incident("Heal and restart", "all servers and links work again", _repair, "returns comes back"),
+    Incident(
+        "Heal and restart", "all servers and links work again", _repair, "old leader comes back"
+    ),
 )
 
 REQUESTS = (
@@ -360,7 +362,7 @@ REQUESTS = (
     Incident(
         "Late AppendEntries", "old entries arrive late", _late_entries, "delayed reordered message"
     ),
-    Incident("Add a server", "a server joins", _add_server),
+    Incident("Add a server", "a server joins", _add_server, "new member"),
     Incident(
         "Remove a follower", "a follower is removed", partial(_remove_server, is_leader=False)
     ),

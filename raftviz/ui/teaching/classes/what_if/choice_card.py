@@ -17,7 +17,7 @@ from raftviz.ui.teaching.lessons.page_zoom import scales_from
 
 HINT = "Type a digit, or words to search."
 IMPOSSIBLE = "“{}” is not possible here."
-NOTHING_FOUND = "raftviz has no such rule, message or action."
+NOTHING_FOUND = "raftviz has no such rule, and this slide has no such message or action."
 ONLY_SIMILAR = "No choice has all these words. These are similar:"
 
 _DIGITS = "123456789"

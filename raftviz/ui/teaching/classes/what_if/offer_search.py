@@ -13,7 +13,7 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
 _MOST_RESULTS = 5
 
-_DEPTH = 3
+_DEPTH = 4
 """How many groups inside each other are opened. Deeper ones have hundreds of single moves."""
 
 
