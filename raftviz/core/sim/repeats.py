@@ -27,6 +27,11 @@ def skipped_indexes(moment: Moment, host: Host) -> tuple[int, ...]:
     return tuple([at for at in found if server.log.snapshot_index < at <= server.last_applied])
 
 
+def skipped_with_compacted(moment: Moment, host: Host) -> tuple[int, ...]:
+    """Return the ``skipped_indexes``, including those that a snapshot has replaced."""
+    return _skipped_before(moment.history, moment.branch, moment.count, host.id)
+
+
 def _skipped_before(history: History, branch: Branch, count: int, server: int) -> tuple[int, ...]:
     lines = [*branch.with_ancestors(count)]
     for line, end in reversed(lines):

@@ -18,9 +18,9 @@ INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS}
 BOOKING = 'whiteboard on\nelect S1 with S2 S3 S4 S5\nrequest "book Bob" to S1\n'
 
 
-def end_of(statements: str) -> Moment:
+def end_of(statements: str, settings: str = "no_op=off") -> Moment:
     session = Session.of_scenario(
-        parse_scenario(f"raft 1\ncluster 5 machine=seats no_op=off\n{statements}")
+        parse_scenario(f"raft 1\ncluster 5 machine=seats {settings}\n{statements}")
     )
     session.go_to_end()
     return session.moment
@@ -100,3 +100,14 @@ def test_a_change_waits_for_an_earlier_one_that_removes_the_leader() -> None:
 def test_an_impossible_incident_says_why() -> None:
     with pytest.raises(ImpossibleIncidentError, match="a majority has already failed"):
         outcome(end_of(BOOKING), "Majority crashes", "Majority crashes")
+
+
+@pytest.mark.parametrize("settings", ["latency=25ms..30ms", "disk=40ms"])
+def test_slow_votes_are_no_tie(settings: str) -> None:
+    now = fresh_cluster(end_of("", settings).history.settings, 5, is_whiteboard=False)
+    assert "Only one could win" in outcome(now, "Two candidates at once")
+
+
+def test_a_compacted_repetition_takes_no_seat() -> None:
+    now = fresh_cluster(end_of("", "snapshot_every=1").history.settings, 5, is_whiteboard=False)
+    assert "Ann has one seat" in outcome(now, "Duplicate request")

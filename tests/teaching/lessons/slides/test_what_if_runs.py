@@ -121,3 +121,8 @@ def test_all_servers_of_a_fresh_cluster_know_the_leader(servers: int, is_whitebo
 
 def test_the_sentence_gives_the_majority_and_the_tolerated_failures() -> None:
     assert "4 of 6, so 2 servers" in size_sentence(6)
+
+
+def test_a_compacted_repetition_does_not_count_as_executed() -> None:
+    now = end_of(f"{BOARD}{BOOKING}copy S1 -> S2 S3", "snapshot_every=2")
+    assert "2 times" not in lose(now, "Ticket S1 → Bob").outcome

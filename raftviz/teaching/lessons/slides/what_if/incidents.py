@@ -149,7 +149,7 @@ def _two_candidates(run: Recovery) -> str:
         _end_faults(run)
         run.settle()
         run.merge_scenes("First, all servers take part again, and learn the current term.")
-    world, pairs = run.world, _rivals(run)
+    pairs = _rivals(run)
     _require(pairs, "no two running followers have the same term")
     pair = max(pairs, key=lambda pair: run.term(pair[0]))
     voters = [server for server in run.running if server not in pair]
@@ -157,14 +157,13 @@ def _two_candidates(run: Recovery) -> str:
     timeouts = [acts.Elect(at) if run.is_whiteboard else acts.Timeout(at) for at in pair]
     run.play(f"{run.names(pair)} time out at once", *timeouts)
     _ask_camps(run, camps)
-    votes = [host.server.voted_for for at, host in world.hosts.items() if run.term(at) == term]
-    first, second = map(votes.count, pair)
+    first, second = map(_await_votes(run, pair, term).count, pair)
     if not (first or second):
         run.play("the others still hear from a leader, so no election begins")
         return "The timeouts have started no election."
     score = f"the votes for {run.name(pair[0])} and {run.name(pair[1])} were {first} to {second}"
     run.play("each of the others answers the request that arrives first")
-    is_decided = run.leader in pair
+    is_decided = run.leader in pair and run.term(run.leader) == term
     run.settle()
     if is_decided:
         return f"Only one could win: {score}."
@@ -190,6 +189,25 @@ def _ask_camps(run: Recovery, camps: dict[int, list[int]]) -> None:
     ):
         delayed.add(flight.id)
         perform(world, acts.Delay(selector_of(flight), world.network.quality.latency_us[1]))
+
+
+def _await_votes(run: Recovery, candidates: tuple[int, int], term: int) -> list[int | None]:
+    """Continue until the election of a term is over, and return for whom the servers have voted in it."""
+    world = run.world
+    votes: dict[int, int | None] = {}
+
+    def is_over() -> bool:
+        for server, host in world.hosts.items():
+            if run.term(server) == term:  # A later term clears the vote.
+                votes[server] = host.server.voted_for
+        if run.is_whiteboard or run.leader in candidates or min(map(run.term, candidates)) > term:
+            return True
+        moving = (f.message for f in world.flights.values() if not isinstance(f, HeldFlight))
+        is_saving = any(host.disk.writes for host in world.hosts.values())
+        return not (is_saving or any("Vote" in messages.message_name(it) for it in moving))
+
+    run.wait(is_over)
+    return [*votes.values()]
 
 
 def _await_flight(

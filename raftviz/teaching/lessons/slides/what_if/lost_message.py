@@ -6,7 +6,6 @@ the retry is the move that a timer would cause. The outcome is read from the las
 
 import attrs
 
-from raftviz.core.explain.receipts import entries_with
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.targets import leader_of, selector_of
@@ -14,7 +13,6 @@ from raftviz.core.sim.events import Delivered, Noted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_LEADER
-from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft import messages
 from raftviz.raft.log import Command
 from raftviz.raft.reasons import REJECT_MISSING
@@ -202,13 +200,10 @@ class MessageLoss(SceneRun):
         """Say that a client has its response, and how often the leader has executed the command."""
         answered = f"{self.name(command.client)} has a response now"
         leader = self.world.hosts.get(self.world.clients[command.client].leader)
-        if leader is None or not (entries := entries_with(command, leader)):
-            return f"{ONLY_TIME} {answered}."
-        applied = {entry.index for entry in entries if entry.index <= leader.server.last_applied}
-        executed = applied.difference(skipped_indexes(self._moments[-1], leader))
-        if len(executed) > 1:
-            return f"{answered}, but the command was executed {len(executed)} times."
-        if executed != applied:
+        executed, skipped = self.executions(command, leader) if leader else (0, 0)
+        if executed > 1:
+            return f"{answered}, but the command was executed {executed} times."
+        if leader and skipped:
             return f"{answered}. {self.name(leader.id)} recognized the repeated request, and executed it only once."
         return f"{ONLY_TIME} {answered}{', and the command was executed once' if executed else ''}."
 

@@ -12,7 +12,6 @@ from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import next_request, reachable, whole_copy
 from raftviz.core.sim.actions.targets import held_flights, leader_of, selector_of
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.quorum import Configuration, is_quorum, majority_text
@@ -266,12 +265,10 @@ class Recovery(SceneRun):
         words = f"the response “{receipt.text}”" if receipt else "an error"
         if receipt and receipt.passenger:
             host = max(self.world.hosts.values(), key=lambda host: host.server.last_applied)
-            indexes = {entry.index for entry in entries_with(command, host)}
-            applied = {index for index in indexes if index <= host.server.last_applied}
-            seats = len(applied.difference(skipped_indexes(now, host)))
+            seats, skipped = self.executions(command, host)
             words = "a ticket"
             if seats > 1:
                 words = f"{seats} seats, because these servers, unlike Raft, execute the repetition"
-            elif len(applied) > 1:
+            elif skipped:
                 words = "one seat, because the repeated booking is skipped"
         return f"has {words}", f"each have {words}"

@@ -1,10 +1,14 @@
 """A copy of a run that is simulated scene by scene, with a text for each scene."""
 
 from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.explain.receipts import entries_with
 from raftviz.core.session.detour import checked_past
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.repeats import skipped_with_compacted
 from raftviz.core.sim.world import World
+from raftviz.raft.log import Command
 from raftviz.raft.sentences import capitalized
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import moment_of
 
@@ -46,6 +50,13 @@ class SceneRun:
         """Return whether a server is running, and has this role."""
         host = self.world.hosts[server]
         return host.is_up and isinstance(host.server.role, role)
+
+    def executions(self, command: Command, host: Host) -> tuple[int, int]:
+        """Return how often a server has executed a command, and how often it has skipped it."""
+        indexes = (entry.index for entry in entries_with(command, host))
+        applied = {index for index in indexes if index <= host.server.last_applied}
+        skipped = applied.intersection(skipped_with_compacted(moment_of(self.world), host))
+        return len(applied - skipped), len(skipped)
 
     def name(self, address: int) -> str:
         """Return the name of a server or a client. A new client gets its name with its first booking."""
