@@ -107,6 +107,7 @@ def _skip_preparation(context: AppContext) -> None:
 
 def _open_change(context: AppContext, change: str) -> None:
     if detours := _slide_detours(context):
+        detours.pause_for_choice()
         show_change(detours, change)
     else:
         open_rules(context).describe(change)

@@ -74,7 +74,7 @@ class CommandFeedback(QObject):
         show = self._plans.show
         if show is None or not another_rule.has_stage(show):
             return False
-        show.detours.rest()
+        show.detours.pause_for_choice()
         show.detours.offers_wanted.emit(another_rule.rule_offers(show))
         return True
 

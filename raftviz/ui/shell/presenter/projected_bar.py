@@ -40,6 +40,7 @@ class ProjectedBar(WhatIfBar):
         self._audience.slide_text_changed.connect(self._follow_text)
         show.detours.refused.connect(self._show_status)
         show.slide_shown.connect(self._clear_status)
+        self._plans.changed.connect(self._end_choice)
         for signal in (
             self._plans.changed,
             self._audience.changed,

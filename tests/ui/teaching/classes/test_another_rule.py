@@ -15,8 +15,10 @@ from raftviz.core.reference.catalogue.suppositions import (
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.decisions.decision import CASES
+from raftviz.teaching.lookup.passages import Passage
 from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.shell.palette.contents import open_passage
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.teaching.classes.what_if.another_rule import ANOTHER_RULE, rule_offers, show_change
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
@@ -118,3 +120,25 @@ class TestOnSlides:
         palette.finish_index()
         palette.line.returnPressed.emit()
         assert show.detours.title.startswith(what_if_question("lease_never_ends"))
+
+    @pytest.mark.parametrize("uses_search", [False, True])
+    def test_a_question_on_the_way_to_a_stop_returns_to_it(
+        self, person: Person, uses_search: bool
+    ) -> None:
+        show = present(person, CLASS, 1)
+        show.forward()
+        stop = show.stop
+        assert person.session.playback.playing
+        if uses_search:
+            open_passage(person.window.context, Passage("What if", LONGEST_LOG, "", ""))
+        else:
+            person.press("F2")
+        person.press("Esc")
+        assert show.stop is stop
+
+    def test_the_choices_end_with_the_talk(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        press(person, "rules")
+        assert offered(person.window)
+        press(person, "present")
+        assert not offered(person.window)

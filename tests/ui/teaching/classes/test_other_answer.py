@@ -129,3 +129,8 @@ def test_edit_stops_stores_the_choice(person: Person, tmp_path: Path) -> None:
     dialog.other_answer.click()
     dialog.save.click()
     assert read_choices(show.slide.stops).shows_other_answer
+
+
+def test_an_answer_that_ends_with_an_ellipsis_is_no_group(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, MOMENT.replace("Mondays", "Mondays…"))
+    assert not any(offer.is_group for offer in show.other_answer.offer(show.shown).choose())

@@ -233,14 +233,18 @@ class Detours(QObject):
 
     def offer_actions(self, server: int = 0) -> None:
         """Show the position for which the teacher will choose an action. If there is none, say why."""
-        self.choosing.emit()
-        self.rest()
+        self.pause_for_choice()
         if obstacle := self.obstacle:
             self.refused.emit(obstacle)
             return
         if self._controller.session.is_recording:
             self.begin()
         self.choice_wanted.emit(server)
+
+    def pause_for_choice(self) -> None:
+        """Pause the playback. A slide first reaches its next stop, so that the talk can return to it."""
+        self.choosing.emit()
+        self.rest()
 
     def rest(self) -> None:
         """Pause the playback. A move on the whiteboard ends first."""

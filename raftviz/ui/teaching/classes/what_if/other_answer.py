@@ -42,7 +42,10 @@ class OtherAnswer(QObject):
             return None
         # A list of only the wrong answers would give away the right one.
         offers = [
-            WhatIfOffer(answer_words(asked.question, value), partial(self._show, asked, value))
+            WhatIfOffer(
+                answer_words(asked.question, value).replace("…", "..."),  # “…” would mark a group.
+                partial(self._show, asked, value),
+            )
             for value in (asked.answers if asked.is_open else asked.wrong_answers)
         ]
         title = TRY_ANSWER if asked.is_open else OTHER_ANSWER
