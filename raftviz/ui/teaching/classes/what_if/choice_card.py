@@ -6,7 +6,7 @@ from functools import partial
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
-from PySide6.QtWidgets import QApplication, QFrame, QWidget
+from PySide6.QtWidgets import QApplication, QFrame, QLabel, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, WrappingButton
@@ -64,7 +64,8 @@ class ChoiceCard(QFrame):
 
     def _arrange(self, width: int, *, is_column: bool) -> int:
         room, x, y, bottom = width - 2 * _MARGIN, 0, _MARGIN, 0
-        for part in (self.heading, *self.buttons):
+        parts: list[QLabel | WrappingButton] = [self.heading, *self.buttons]
+        for part in parts:
             part.ensurePolished()
             natural = part.fontMetrics().horizontalAdvance(part.text()) + BUTTON_PADDING_PX
             part.resize(room if is_column else min(room, natural), part.height())
