@@ -19,7 +19,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import name, names
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesRequest, message_name
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, message_name
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
@@ -199,9 +199,11 @@ class _StoryTeller:
 
     def _failed_copy(self, move: acts.Copy) -> Iterator[_Clause]:
         """Tell requests of a leader that add no entry to a log."""
-        messages = (flight.message for _, record in self._records for flight in record.flights)
+        messages = [flight.message for _, record in self._records for flight in record.flights]
         requests = (message for message in messages if isinstance(message, AppendEntriesRequest))
         sent = entry_names(tuple(entry for request in requests for entry in request.entries))
+        if any(isinstance(message, InstallSnapshotRequest) for message in messages):
+            sent = f"its snapshot and {sent}" if sent else "its snapshot"
         yield (
             name(move.reach.sender),
             f"sends {sent or 'a heartbeat'} to {names(move.reach.receivers)}",

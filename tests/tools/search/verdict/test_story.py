@@ -129,6 +129,23 @@ def test_a_stuck_story_does_not_name_a_server_whose_restart_would_not_help() -> 
     assert told.ending == "no server wins an election"
 
 
+def test_a_snapshot_is_not_told_as_a_heartbeat() -> None:
+    moves = """3
+    elect S1 with S2 S3
+    request book Ann to S1
+    request book Bob to S1
+    copy S1 -> S2 but hold response
+    copy S1 -> S3 up to 1
+    compact S1
+    copy S1 -> S2 but lose response
+    release AppendEntriesResponse S2 -> S1
+    elect S3 with S2
+    request book Eve to S3
+    copy S3 -> S2"""
+    move = harm_story(("snapshot_clears_log",), script_of(moves)).story.moves[6]
+    assert move.text.startswith("S1 sends its snapshot to S2.")
+
+
 def test_a_move_says_that_a_server_forgets_its_vote() -> None:
     script = script_of("3\nelect S1 with S2\ncopy S1 -> S2\nelect S3 with S2")
     move = harm_story(("vote_reset_in_term",), script).story.moves[1]
