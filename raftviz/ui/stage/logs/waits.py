@@ -132,6 +132,8 @@ def _read_words(state: StageState, server: Server) -> Iterator[str]:
         if any(count.missing) or server.last_applied >= read.index:
             confirmed = _confirmed(state, count)
             texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
+            if state.moment.secrecy.is_slide:  # The class may vote next on whether the read waits.
+                texts = f"leadership {confirmed}", "checks that it leads", "has a read"
             yield _with_need(state, count, ("confirmed_round",), *texts)
             if server.last_applied < read.index <= server.commit_index:
                 yield AWAITS_APPLY.format(read.index)
@@ -203,7 +205,8 @@ def _follower_words(state: StageState, leader: Server) -> Iterator[str]:
         joining = state.setting.around.cluster.configuration_of(leader).joining
         behind = [server for server in joining if role.match_index.get(server, 0) < change.until]
         if names := _names(state, behind):
-            yield NotePart(f"waits for {names} to confirm #{change.until}", f"waits for {names}")
+            voters = "voters" if behind[1:] else "a voter"
+            yield NotePart(f"{names} must catch up to become {voters}", f"{names} must catch up")
     if names := _names(state, [server for server, window in role.flow.items() if window.transfer]):
         yield NotePart(f"waits for {names} to confirm the snapshot", f"waits for {names}")
 

@@ -51,7 +51,7 @@ NOTES = {
     f"cluster 3; {LED}; partition S1 S2; members S2 S3; run 60ms": (
         "#2 confirmed by S2 · needs 1 more · S1 does not count"
     ),
-    f"{JOINS}; crash S5; run 100ms": "waits for S5 to confirm #2",
+    f"{JOINS}; crash S5; run 100ms": "S5 must catch up to become a voter",
     f"cluster 3; {LED}; transfer S2": "leadership transfer: waits for S2 to start an election",
     f"cluster 3; crash S3; {LED}; compact S1; restart S3; until in_flight(InstallSnapshot) > 0; run 5ms": (
         "waits for S3 to confirm the snapshot"
@@ -68,6 +68,13 @@ def test_a_server_says_what_it_waits_for(script):
 def test_each_note_has_a_wording_for_a_narrow_card(script):
     *_, shortest = wordings(parts(now(after(script))))
     assert len(" · ".join(shortest)) <= 24
+
+
+def test_a_slide_does_not_say_that_a_read_waits_during_the_check_of_the_leader():
+    moment = now(after(f"cluster 3 reads=index; {LED}; {READ}"))
+    note = parts(attrs.evolve(moment, secrecy=Secrecy(is_slide=True)))
+    assert note[0] == "leadership confirmed by S1, needs 1 more"
+    assert not any("wait" in wording for wording in note[0].shorter)
 
 
 def test_a_read_has_both_counts_in_joint_consensus():
