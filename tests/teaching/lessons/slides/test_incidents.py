@@ -49,6 +49,7 @@ def outcome(now: Moment, *titles: str) -> str:
         (3, "Read at a follower", "The answer came from S1."),
         (3, "Retry at a new leader", "Ann has one seat"),
         (3, "Late AppendEntries", "has not changed"),
+        (3, "Late InstallSnapshot", "has not changed the log of S3"),
         (3, "Add a server", "a majority is 3 of 4"),
         (4, "Remove a follower", "a majority is 2 of 3"),
         (3, "Remove the leader", "stepped down"),
@@ -106,6 +107,18 @@ def test_an_impossible_incident_says_why() -> None:
 def test_slow_votes_are_no_tie(settings: str) -> None:
     now = fresh_cluster(end_of("", settings).history.settings, 5, is_whiteboard=False)
     assert "Only one could win" in outcome(now, "Two candidates at once")
+
+
+@pytest.mark.parametrize("title", ["Add a server", "Remove a follower", "Remove the leader"])
+def test_a_change_finishes_in_a_slow_network(title: str) -> None:
+    now = fresh_cluster(end_of("", "latency=50ms..60ms").history.settings, 3, is_whiteboard=False)
+    assert "has not finished" not in outcome(now, title)
+
+
+def test_the_snapshot_that_a_follower_already_needs_is_the_late_one() -> None:
+    run = Recovery(end_of(f"{BOOKING}copy S1 -> S2 S3 S4\ncompact S1"))
+    INCIDENTS["Late InstallSnapshot"].play(run)
+    assert run.texts[0] == "The InstallSnapshot request to S5 is delayed."
 
 
 def test_a_compacted_repetition_takes_no_seat() -> None:

@@ -281,8 +281,32 @@ def _late_entries(run: Recovery) -> str:
     run.write()
     peers = run.peers(run.leader)
     late = _intercept(run, lambda f: f.target in peers and bool(getattr(f.message, "entries", ())))
+    return _deliver_late(run, late, "AppendEntries")
+
+
+def _late_snapshot(run: Recovery) -> str:
+    _end_faults(run)
+    run.elect()
+    leader, hosts = _leader(run), run.world.hosts
+    follower = _followers(run)[-1]
+    if hosts[follower].server.log.last_index >= hosts[leader].server.log.snapshot_index:
+        _crash(run, [follower])
+        _write(run)
+        compact = acts.Compact(_leader(run))
+        _require(not compact.why_not(run.world), "the leader has no entry for a new snapshot")
+        run.play(f"{run.name(run.leader)} takes a snapshot", compact)
+        run.play(f"{run.name(follower)} restarts", acts.Restart(follower))
+        run.merge_scenes(
+            f"First, {run.name(follower)} misses an entry, and the leader takes a snapshot."
+        )
+    late = _intercept(run, lambda f: isinstance(f.message, messages.InstallSnapshotRequest))
+    return _deliver_late(run, late, "InstallSnapshot")
+
+
+def _deliver_late(run: Recovery, late: Flight, kind: str) -> str:
+    """Hold a request of the leader until its receiver has a newer entry."""
     follower, hosts = run.name(late.target), run.world.hosts
-    run.play(f"the AppendEntries request to {follower} is delayed", acts.Hold(selector_of(late)))
+    run.play(f"the {kind} request to {follower} is delayed", acts.Hold(selector_of(late)))
     _write(run)
     log = hosts[late.target].server.log
     run.play(f"now the old request reaches {follower}", acts.Deliver(selector_of(late)))
@@ -385,4 +409,10 @@ REQUESTS = (
         "Remove a follower", "a follower is removed", partial(_remove_server, is_leader=False)
     ),
     Incident("Remove the leader", "the leader is removed", partial(_remove_server, is_leader=True)),
+    Incident(
+        "Late InstallSnapshot",
+        "an old snapshot arrives late",
+        _late_snapshot,
+        "delayed reordered message",
+    ),
 )

@@ -195,7 +195,7 @@ class Recovery(SceneRun):
             if not is_done():
                 self._copy(leader)
         else:
-            self.wait(is_done, 0.6)
+            self.wait(is_done, _MOST_ROUNDS if self.working_leader else 0.6)
 
     def settle(self) -> None:
         """Play the election, the copies and the clients' retries that are due."""
