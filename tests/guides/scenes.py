@@ -218,7 +218,7 @@ def slide(window: MainWindow) -> QWidget:
     situations.presented(window)
     window.resize(*SIZE)
     for _part in ("(b)", "(c)"):
-        window.presenter.forward()
+        window.class_plans.show.forward()
         wait_until(lambda: not window.controller.session.playback.playing)
     return window
 

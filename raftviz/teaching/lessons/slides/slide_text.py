@@ -74,6 +74,14 @@ class SlideText:
         """Whether anything is beside the picture."""
         return self.is_beside or self.question is not None
 
+    def holds_at(self, positions: tuple[int, ...]) -> bool:
+        """Return whether the text fits these sliders. One of several sentences fits only its own stop."""
+        step, texts = self.step, self.frame.texts if self.frame else ()
+        sentences = {text.sentence for text in texts if text.sentence and text.question is None}
+        if step is None or step.story is None or not self.sentence or len(sentences) < 2:
+            return True
+        return positions == (step.slider_positions or step.story.start)
+
     def before_arrival(self) -> "SlideText":
         """Return the text without its new sentence, which is not true yet. A question and a list stay."""
         if self.question is not None:

@@ -181,7 +181,9 @@ def _commit_words(state: StageState, host: Host) -> Iterator[str]:
         return
     copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
     if moment.secrecy.is_slide:
-        whole = f"{entry.replace('#', 'entry ')} has {copies}"
+        # The class can see copies of which the leader does not know.
+        copies = f"{len(count.agreed)} confirmed"
+        whole = f"{entry.replace('#', 'entry ')}: {copies}"
     yield _with_need(state, count, _COMMIT_RULES, whole, f"{entry}: {copies}", title=entry)
     if not cluster.configuration_of(server).has_vote(host.id):
         yield f"{moment.naming.name(host.id)} does not count"

@@ -8,11 +8,12 @@ from collections.abc import Generator
 import attrs
 
 from raftviz.core.sim.details import Details
-from raftviz.teaching.lessons.answers import belief_text
+from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.asked_question import AskedQuestion
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.decisions.played_consequence import (
+    UNCOVERED,
     PlayedConsequence,
     of_belief,
     of_decision,
@@ -37,7 +38,12 @@ def following_answer(
         played = of_belief(home, belief, details)
         return attrs.evolve(played, opening=f"Suppose that {belief_text(belief)}. {played.opening}")
     found = yield from find_consequence(home.checker, asked.start, decision, int(value))
-    return of_decision(home, asked.start, decision, found, answer_name, details)
+    played = of_decision(home, asked.start, decision, found, answer_name, details)
+    if played.opening != UNCOVERED:
+        return played
+    suppose = "Suppose" if asked.is_open else "We go back, and suppose"
+    answer = answer_words(asked.question, value)
+    return attrs.evolve(played, opening=f"{suppose} that the answer is “{answer}”.")
 
 
 class VoteStory:

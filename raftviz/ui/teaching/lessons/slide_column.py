@@ -50,6 +50,13 @@ class SlideColumn(QWidget):
         self._column = column_layout(self, self._texts, *order, margins=0, spacing=0)
         self._gap = _GAP if lower else 0
 
+    def show_texts(self, *, shown: bool) -> None:
+        """Show or hide the texts. The part below them keeps its place."""
+        policy = self._texts.sizePolicy()
+        policy.setRetainSizeWhenHidden(True)
+        self._texts.setSizePolicy(policy)
+        self._texts.setVisible(shown)
+
     def _part_zooms(self) -> list[PageZoom]:
         # The widgets have their normal fonts only when the column has a parent.
         self._zooms = self._zooms or [PageZoom(self._texts), PageZoom(self._lower)]

@@ -18,6 +18,7 @@ from raftviz.ui.base.widgets.panel import shrinking_area
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_numbers_with_words
+from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
 from raftviz.ui.tools.experiments.story_controller import StoryController
 from raftviz.ui.tools.experiments.story_sliders import StorySliders
@@ -67,6 +68,7 @@ class StepSliders(Overlay):
         self.controller.moved.connect(self._store_positions)
         self.controller.changed.connect(self._join_numbers, Qt.ConnectionType.QueuedConnection)
         self.controller.changed.connect(self._check_goal)
+        self.controller.moved.connect(self._follow_sentence)
         self._session.state_changed.connect(self._follow_session)
         application = QApplication.instance()
         assert isinstance(application, QApplication)
@@ -117,6 +119,12 @@ class StepSliders(Overlay):
     def _join_numbers(self) -> None:
         if self.column and isValid(self.column):
             keep_numbers_with_words(self.column)
+
+    def _follow_sentence(self) -> None:
+        text = self._lessons.audience.slide_text
+        for column in self._panel.findChildren(SlideColumn):
+            if text and column.has_sliders:
+                column.show_texts(shown=text.holds_at(self.controller.positions))
 
     def _store_positions(self) -> None:
         if self.is_current:
@@ -169,7 +177,8 @@ class StepSliders(Overlay):
         return before != (chosen, controller.positions)
 
     def _takes_arrows_from(self, widget: QWidget) -> bool:
-        if self._lessons.audience.sees_slide:  # The talk decides whether an arrow pages instead.
+        # A talk decides whether an arrow pages instead, also while a later slide covers the sliders.
+        if self._run.is_slide and self._lessons.audience.is_enlarged:
             return False
         takes_text = widget.inputMethodQuery(Qt.InputMethodQuery.ImCursorPosition) is not None
         if takes_text or widget.window().parent() or isinstance(widget, StepIndicator):

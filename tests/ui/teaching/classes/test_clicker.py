@@ -134,6 +134,42 @@ class TestOneScreen:
         assert not person.session.playback.playing
         assert show.shown.stops[1].sentence in projected(person)
 
+    def test_a_sentence_appears_while_its_last_move_plays(self, person: Person, talk) -> None:
+        show = talk()
+        click_remote(person, "PgDown")
+        while show.is_text_early:
+            person.wait(0.1, frames=1)
+        assert person.session.playback.playing
+        assert show.shown.stops[1].sentence in projected(person)
+
+    def test_a_press_stays_on_a_sentence_that_has_just_appeared(self, person: Person, talk) -> None:
+        show = talk()
+        click_remote(person, "PgDown")
+        person.wait(0.1)
+        show.forward()
+        person.window.presenter.forward()
+        assert show.stop is show.shown.stops[1]
+
+    def test_a_hasty_second_press_acts_after_a_glance(self, person: Person, talk, qtbot) -> None:
+        show = talk()
+        click_remote(person, "PgDown", "PgDown")
+        person.window.presenter.forward()
+        assert show.stop is show.shown.stops[1]
+        qtbot.waitUntil(lambda: show.stop is show.shown.stops[2])
+
+    def test_in_a_what_if_a_click_offers_the_large_choices(self, person: Person, talk) -> None:
+        talk()
+        click_remote(person, "/", "3", "6")
+        person.click_server(6)
+        assert offered(person.window)
+
+    def test_a_story_ends_with_the_talk(self, person: Person, talk) -> None:
+        show = talk(1)
+        click_remote(person, "/", "1", "1")
+        assert show.detours.story
+        click_remote(person, "F11")
+        assert person.session is show.shown.session
+
     def test_no_playback_remains_to_skip_once_the_picture_rests(self, person: Person, talk) -> None:
         show = talk(-1)
         show.back()
@@ -196,7 +232,9 @@ def test_the_arrows_and_home_page_from_the_field_of_a_poll(
 class TestSliders:
     @pytest.fixture
     def show(self, person: Person, tmp_path: Path, one_screen: None) -> SlideShow:
-        (tmp_path / "class.plan.md").write_text(plan_text(), encoding="utf-8")
+        stops = "```{stops} current\n  sliders start: Slow.\n  sliders position 2: Faster.\n  ```"
+        plan = plan_text().replace("```{sliders}", stops + "\n\n  ```{sliders}")
+        (tmp_path / "class.plan.md").write_text(plan, encoding="utf-8")
         show = begin(person)
         click_remote(person, "F5")
         return show
@@ -207,6 +245,24 @@ class TestSliders:
         assert SLIDER_AT_END in projected(person)
         click_remote(person, "Right")
         assert show.number == 1
+
+    def test_covered_sliders_do_not_take_the_arrows(self, person: Person, show) -> None:
+        click_remote(person, "Right", "F12", "F12")
+        assert show.is_at_end
+        click_remote(person, "Left")
+        assert not show.is_at_end
+
+    @pytest.mark.usefixtures("show")
+    def test_a_sentence_stands_only_beside_its_own_position(self, person: Person) -> None:
+        for key, said in (
+            ("Right", []),
+            ("Left", ["Slow."]),
+            ("PgDown", ["Faster."]),
+            ("Left", []),
+            ("PgUp", ["Slow."]),
+        ):
+            click_remote(person, key)
+            assert [text for text in ("Slow.", "Faster.") if text in projected(person)] == said
 
     def test_down_chooses_the_second_slider_and_then_pages(self, person: Person, show) -> None:
         click_remote(person, "Down")

@@ -134,3 +134,10 @@ def test_edit_stops_stores_the_choice(person: Person, tmp_path: Path) -> None:
 def test_an_answer_that_ends_with_an_ellipsis_is_no_group(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, MOMENT.replace("Mondays", "Mondays…"))
     assert not any(offer.is_group for offer in show.other_answer.offer(show.shown).choose())
+
+
+def test_after_the_answer_a_story_says_that_it_goes_back(person: Person, tmp_path: Path) -> None:
+    show = reveal(person, tmp_path, deciding("RequestVote S3 -> S2") + PAGED)
+    press(person, "present-next")
+    finish_search(show)
+    assert person.window.controller.caption.startswith("We go back, and suppose")

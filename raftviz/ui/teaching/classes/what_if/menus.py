@@ -90,9 +90,9 @@ class ServerClicks(QObject):
         if moment is None:
             return 0
         is_asking = canvas.only_answers or moment.secrecy.staging.hides_moves
-        if not (is_asking or self._is_small or moment.history.is_recording):
-            return 0
         found = canvas.picked_at(at)
+        if not (is_asking or self._is_small or moment.history.is_recording):
+            return (server_of(found) or 0) if self._detours.current else 0
         if isinstance(found, PickedMessage) and found.flight_id in moment.state.flights:
             return max(0, moment.state.flights[found.flight_id].target)
         return server_of(found) or 0
