@@ -133,7 +133,7 @@ def _read_words(state: StageState, server: Server) -> Iterator[str]:
             confirmed = _confirmed(state, count)
             texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
             if state.moment.secrecy.is_slide:  # The class may vote next on whether the read waits.
-                texts = f"leadership {confirmed}", "checks that it leads", "has a read"
+                texts = f"leadership {confirmed}", "checks that it leads", "leader check"
             yield _with_need(state, count, ("confirmed_round",), *texts)
             if server.last_applied < read.index <= server.commit_index:
                 yield AWAITS_APPLY.format(read.index)
