@@ -381,7 +381,12 @@ FAULTS = (
         partial(_partition, in_halves=False),
         "partition isolated split brain two leaders",
     ),
-    Incident("Partition in halves", "the network splits", partial(_partition, in_halves=True)),
+    Incident(
+        "Partition in halves",
+        "the network splits",
+        partial(_partition, in_halves=True),
+        "even split half equal",
+    ),
     Incident(
         "Two candidates at once",
         "two servers time out at once",

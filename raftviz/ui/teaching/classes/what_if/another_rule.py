@@ -74,10 +74,17 @@ def _offers(detours: Detours, changes: Iterable[str]) -> list[WhatIfOffer]:
         WhatIfOffer(
             str(capitalized(SUPPOSITIONS[change])),
             partial(show_change, detours, change),
-            keywords=title_of(change),
+            keywords=_keywords(change),
         )
         for change in changes
     ]
+
+
+def _keywords(change: str) -> str:
+    """Students describe the commit rule by what the leader waits for."""
+    place = place_of(change)
+    waiting = "wait for followers to confirm" if place and "commit" in place[0].book else ""
+    return f"{title_of(change)} {waiting}"
 
 
 def show_change(detours: Detours, change: str) -> None:

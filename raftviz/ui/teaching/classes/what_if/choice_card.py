@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import QApplication, QFrame, QLabel, QWidget
 
@@ -25,6 +25,10 @@ _KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)
 _OF_COMMANDS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
 _MARGIN, _GAP = 8, 4
 _MOST_LETTERS = 120
+_PAUSE_MS, _GLANCE_MS = 250, 150
+
+_BEFORE_NUMBER = re.compile(r"([-:/#=( ]|(^|[-( ])[Ss])$")
+"""In “only 2 copies”, “split 3:3” and “S2”, the digits belong to the words."""
 
 
 class ChoiceCard(QFrame):
@@ -39,12 +43,20 @@ class ChoiceCard(QFrame):
         super().__init__(parent)
         self.setProperty("card", "true")
         self._search, self._typed = search, ""
+        self._number = ""
+        """The digits before any word. A space makes them the start of a search, as in “4 servers”."""
+        self._typing = QTimer(self, singleShot=True, interval=_PAUSE_MS)
+        """Runs while the list is older than the words. A new list for each key would be too slow."""
+        self._typing.timeout.connect(self._show_results)
+        self._appearing = QTimer(self, singleShot=True, interval=_GLANCE_MS)
+        """Runs while the results are so new that a digit cannot be meant for them."""
         self._lists = [offers]
         """The lists that the teacher has opened. Backspace returns to the previous one."""
         self.offers: dict[str, WhatIfOffer] = {}
         self.buttons: list[WrappingButton] = []
         self.heading = text_label(tone="accent")
         self.heading.setParent(self)
+        self.heading.setAlignment(Qt.AlignmentFlag.AlignTop)
         self._type("")
 
     def fit(self, room: QSize, points: float) -> int:
@@ -68,9 +80,10 @@ class ChoiceCard(QFrame):
         for part in parts:
             part.ensurePolished()
             natural = part.fontMetrics().horizontalAdvance(part.text()) + BUTTON_PADDING_PX
-            part.resize(room if is_column else min(room, natural), part.height())
-            part.setText(part.text())  # A hidden button would wrap its text only when it appears.
             is_label = part is self.heading
+            is_wide = is_column or (is_label and self._typed)
+            part.resize(room if is_wide else min(room, natural), part.height())
+            part.setText(part.text())  # A hidden button would wrap its text only when it appears.
             height = part.heightForWidth(part.width()) if is_label else part.sizeHint().height()
             if x + part.width() > room:
                 x, y = 0, bottom + _GAP
@@ -79,13 +92,32 @@ class ChoiceCard(QFrame):
         return bottom + _MARGIN
 
     def _type(self, typed: str) -> None:
-        self._typed = typed = typed[:_MOST_LETTERS]
+        is_first, self._typed = not self._typed, typed[:_MOST_LETTERS]
         if not typed:
+            self._typing.stop()
+            self._appearing.stop()
             self._list(self._lists[-1], HINT)
             return
-        found, is_exact = self._search.find(typed)
+        if is_first:
+            self._list((), self._echo)
+        self.heading.setText(self._echo)
+        if self.heading.heightForWidth(self.heading.width()) > self.heading.height():
+            self.changed.emit()
+        self._typing.start()
+
+    @property
+    def _echo(self) -> str:
+        return f"Search: {self._typed}"
+
+    @guarded(default=False)
+    def _show_results(self) -> bool:
+        """Search now. Return whether the first result has all the typed words."""
+        self._typing.stop()
+        found, is_exact = self._search.find(self._typed)
         note = ONLY_SIMILAR if found else NOTHING_FOUND
-        self._list(found, f"Search: {typed}" if is_exact else f"Search: {typed}\n{note}")
+        self._list(found, self._echo if is_exact else f"{self._echo}\n{note}")
+        self._appearing.start()
+        return is_exact
 
     def _list(self, offers: Sequence[WhatIfOffer], heading: str) -> None:
         self.offers = dict(zip(_DIGITS, offers, strict=False))
@@ -129,19 +161,36 @@ class ChoiceCard(QFrame):
             self.finished.emit()
 
     def _go_back(self) -> None:
-        if not self._typed and len(self._lists) > 1:
+        self._number = ""
+        if self._typed:
+            self._type(self._typed[:-1])
+        elif len(self._lists) > 1:
             self._lists.pop()
-        self._type(self._typed[:-1])
+            self._type("")
+
+    def _enter(self) -> None:
+        """Choose the first result. If it is only similar, the teacher must see it first."""
+        if not self._typing.isActive() or self._show_results():
+            self._choose(self.offers.get("1"))
+
+    def _take_digit(self, digit: str) -> None:
+        typed, is_typing = self._typed, self._typing.isActive()
+        if _BEFORE_NUMBER.search(typed) or (is_typing and typed[-1].isdecimal()):
+            self._type(typed + digit)
+        elif not (is_typing or self._appearing.isActive()):
+            self._number = "" if typed else self._number + digit
+            self._choose(self.offers.get(digit))
 
     def _effect_of(self, event: QKeyEvent) -> Callable[[], None] | None:
         text, typed = event.text(), self._typed
         if event.key() == Qt.Key.Key_Backspace:
             return self._go_back
         if typed and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            return partial(self._choose, self.offers.get("1"))
-        # In “only 2 copies” and in “S2”, the digit belongs to the words.
-        if text.isdecimal() and not re.search(r"( |\b[Ss])$", typed):
-            return partial(self._choose, None if event.isAutoRepeat() else self.offers.get(text))
+            return self._enter
+        if text.isdecimal():
+            return (lambda: None) if event.isAutoRepeat() else partial(self._take_digit, text)
+        if text == " " and self._number and not typed:
+            return partial(self._type, self._number + text)
         if text.isalpha() or (typed and text and text.isprintable()):
             return partial(self._type, typed + text)
         return None
@@ -153,6 +202,7 @@ class ChoiceCard(QFrame):
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:  # noqa: ARG002
+        self._typing.stop()
         self._search.close()
         if application := QApplication.instance():
             application.removeEventFilter(self)

@@ -52,7 +52,7 @@ class OtherAnswer(QObject):
         if len(offers) > 1:
             return WhatIfOffer(f"{title}…", lambda: offers)
         only = offers[0].choose if offers else partial(self._show, asked, asked.correct)
-        return WhatIfOffer(title, only)
+        return WhatIfOffer(title, only, is_possible=bool(offers) or not asked.is_open)
 
     def due_on(self, slide: PreparedSlide | None) -> AskedQuestion | None:
         """Return the answered question whose wrong answer the plan shows next, or None."""

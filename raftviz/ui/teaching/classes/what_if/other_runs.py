@@ -86,7 +86,7 @@ def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]
     return now, move.first if move else first.count, end
 
 
-def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] | None:
+def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer]:
     now, first, end = _stretch(context, show)
     nearest: dict[str, WhatIfOffer] = {}
     others = []
@@ -98,8 +98,7 @@ def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer] |
         else:
             nearest[sent.kind] = offer
     if not (nearest or others):
-        show.detours.refused.emit(NO_MESSAGE)
-        return None
+        return [WhatIfOffer(NO_MESSAGE, lambda: None, is_possible=False)]
     others.sort(key=lambda offer: offer.title)
     more = [WhatIfOffer("Another…", lambda: others, label="Lost message")] if others else []
     return [*nearest.values(), *more]
