@@ -177,8 +177,10 @@ NOT_FOR_USERS = {
     "teaching.lessons.slides.slide_pictures.MAX_PIXELS",
     "teaching.lessons.slides.slide_text._LONGEST_CAPTION",
     "teaching.lessons.slides.slide_text._LONGEST_IN_COLUMN",
+    "teaching.lessons.slides.stop_pace._MOST_HASTE",
     "teaching.lessons.slides.what_if.fresh_cluster._MOST_EVENTS",
-    "teaching.lessons.slides.what_if.lost_message._LONGEST_TEXT",
+    "teaching.lessons.slides.what_if.recovery._MOST_ROUNDS",
+    "teaching.lessons.slides.what_if.scene_run._LONGEST_TEXT",
     "teaching.lessons.slides.what_if.sent_messages._MOST_EVENTS",
 }
 """Constants that do not limit what users write in a file, or that are too high to matter."""

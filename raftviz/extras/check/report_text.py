@@ -48,6 +48,10 @@ PRACTICE_TOPICS = {
         "up-to-date": ("up-to-date",),
         "figure-8": ("own-term-only",),
         "saving": ("persist-first",),
+        "clients": ("execute-once",),
+        "reads": ("confirm-leader", "read-index"),
+        "snapshots": ("install",),
+        "members": ("append-configuration",),
     }.items()
     for rule in rules
 }
