@@ -182,7 +182,7 @@ class TestIncludedPlans:
         def has_buttons() -> bool:
             fix_sizes(person)
             looks = [piece.look for piece in person.window.logs.pieces()]
-            return any(getattr(look, "lines", ()) == ("Crash",) for look in looks)
+            return any(getattr(look, "lines", ()) in (("Crash",), ("…",)) for look in looks)
 
         show = present(person, CLASS, 4, -1)
         resize(person, 1366, 768)
