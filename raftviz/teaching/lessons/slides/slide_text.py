@@ -25,9 +25,6 @@ _LONGEST_CAPTION = 200
 _LONGEST_IN_COLUMN = 330
 """A question with more characters in its text and its choices needs a wide column."""
 
-_SILENCE = "\N{NO-BREAK SPACE}"
-"""Keeps the place of a text. An empty text would give way to the sentence about the last event."""
-
 _SENTENCE_START = re.compile(r"(?<=[.?!])(?=\s)|(?=\n\n|\n[-*] )")
 
 
@@ -81,15 +78,6 @@ class SlideText:
         if step is None or step.story is None or not self.sentence or len(sentences) < 2:
             return True
         return positions == (step.slider_positions or step.story.start)
-
-    def before_arrival(self) -> "SlideText":
-        """Return the text without its new sentence, which is not true yet. A question and a list stay."""
-        if self.question is not None:
-            return self
-        earlier = self.sentence.rpartition("\n\n")[0] or _SILENCE
-        return attrs.evolve(
-            self, caption=self.caption and _SILENCE, sentence=self.sentence and earlier
-        )
 
 
 @attrs.frozen(eq=False)

@@ -40,9 +40,6 @@ _WHY_SCALE = 1.5
 _REST_S = 1.0
 """How long the keys and the playback must rest before the forward key shows the answer to a question."""
 
-_GLANCE_S = 0.6
-"""How long the text of a playback must be on the screen before the forward key leaves it."""
-
 
 class PresenterMode(QObject):
     """Starts and ends the presenter mode. ``showing`` is True while the presenter mode is active."""
@@ -75,9 +72,7 @@ class PresenterMode(QObject):
         self._own_theme = PROJECTOR
         self._shown_class: object = None
         session = window.context.session
-        self._moved_s = self._pressed_s = -inf
-        self._late_press = QTimer(self, singleShot=True)
-        self._late_press.timeout.connect(self._press_late)
+        self._moved_s = -inf
         session.playback_changed.connect(self._note_movement)
         self._plans.slide_shown.connect(self._note_movement)
         for signal in (session.state_changed, session.time_advanced, self._lessons.changed):
@@ -98,9 +93,7 @@ class PresenterMode(QObject):
         is_asking = run is not None and run.current.question is not None
         said = self.prompt.text
         self.prompt.hide()
-        self._late_press.stop()
         if show is not None:
-            shown_s = show.text_shown_s
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
             is_aside = show.detours.current or show.vote.story
@@ -110,22 +103,14 @@ class PresenterMode(QObject):
                 self.say(STILL_SEARCHING)
             elif is_asking and is_shown and is_hasty and not is_aside:
                 self.say(TOO_SOON)
-            elif shown_s is None or (wait_s := shown_s + _GLANCE_S - controller.clock()) <= 0:
+            else:
                 show.forward()
-            elif shown_s <= self._pressed_s:  # Otherwise, this press has asked for the new text.
-                self._late_press.start(round(1000 * wait_s))
-            self._pressed_s = controller.clock()
         elif is_asking:
             controller.pause()
             self._lessons.audience.ask_for_votes()
         else:
             controller.travel(controller.session.step_to_milestone)
         self._note_movement()
-
-    @guarded
-    def _press_late(self) -> None:
-        if (show := self._plans.show) is not None and show.text_shown_s is not None:
-            show.forward()
 
     def say(self, text: str) -> None:
         """Tell the teacher why a key has not moved the talk."""

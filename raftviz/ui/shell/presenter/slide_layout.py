@@ -83,8 +83,6 @@ class SlideLayout(QObject):
             self._leave_hall()
         else:
             text = slide_text(slide, stop, self._frame_of(slide, stop))
-            if show.is_text_early:
-                text = text.before_arrival()
             # The sentences about another run need the width below the picture. Only a question stays.
             if (
                 show.vote.is_active

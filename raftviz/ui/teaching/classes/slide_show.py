@@ -7,10 +7,8 @@ import attrs
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.compare.event_differences import Side
-from raftviz.core.session.moves import last_move
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.history import Moment
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
@@ -64,10 +62,6 @@ class SlideShow(QObject):
         """The index of the stop to which the run is playing."""
         self._pace: StopPace | None = None
         """The pace of this playback, if it shows moves of the whiteboard."""
-        self._text_count = 0
-        """The number of events at which the last move of this playback has begun."""
-        self._told: tuple[Stop, float] | None = None
-        """The stop of the last playback, and the time at which its text appeared."""
         self.is_at_end = False
         """Whether the class sees the end screen, which follows the last slide of a talk."""
         self._is_presenting = is_presenting
@@ -190,17 +184,6 @@ class SlideShow(QObject):
         """Whether the moves that the text of ``stop`` sums up are still playing. This takes a few seconds."""
         stop, is_auto = self.stop, self._session.session.playback.speed is None
         return bool(self._pace and is_auto and stop and (stop.sentence or stop.state))
-
-    @property
-    def is_text_early(self) -> bool:
-        """Whether the text of ``stop`` still waits for the last of its moves to begin."""
-        return self._is_hurrying and self._session.session.count < self._text_count
-
-    @property
-    def text_shown_s(self) -> float | None:
-        """The time at which the text appeared, if the slide rests at a stop to which it has played."""
-        told = self._told
-        return told[1] if told and self._target is None and told[0] is self.stop else None
 
     @property
     def panels(self) -> tuple[str, ...]:
@@ -548,13 +531,10 @@ class SlideShow(QObject):
         shown.restore(Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach))
         self._lessons.follower.is_paused = True
         self._refresh(shown)
-        self._target, self._told = index, None
+        self._target = index
         network = shown.session.history.network_at(stop.cursor.branch, stop.cursor.count)
         if shown.session.is_on_whiteboard and network.is_whiteboard:
             self._pace = StopPace.between(start, stop.cursor)
-            end = stop.cursor
-            move = last_move(Moment(shown.session.history, end.branch, end.count, int(end.time_us)))
-            self._text_count = move.first + 1 if move and move.first > start.count else 0
         self._session.play()
 
     def _follow(self) -> None:
@@ -562,8 +542,6 @@ class SlideShow(QObject):
         shown, target = self.shown, self._target
         if shown is None or target is None:
             return
-        if not self.is_text_early:
-            self._note_text(shown.stops[target])
         end_us = self._pace.end_us if self._pace else shown.stops[target].cursor.time_us
         if shown.session.time_us >= int(end_us):
             self._arrive(shown, target)
@@ -571,9 +549,6 @@ class SlideShow(QObject):
             self._stop_playing()
         elif self._pace and self._is_hurrying:
             shown.session.playback.haste = self._pace.haste_at(shown.session.count)
-
-    def _note_text(self, stop: Stop) -> None:
-        self._told = self._told or (stop, self._session.clock())
 
     def _skip_playback(self) -> None:
         if self.shown is not None and self._target is not None:
@@ -585,8 +560,6 @@ class SlideShow(QObject):
             self.shown.session.playback.haste = 1.0
 
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
-        if index == self._target:
-            self._note_text(shown.stops[index])
         self._stop_playing()
         self._focus_own_side()
         self._index = index

@@ -123,39 +123,14 @@ class TestOneScreen:
         click_remote(person, "B")
         assert not person.window.mode_hint.text()
 
-    def test_a_sentence_appears_with_its_picture_within_three_seconds(
+    def test_the_picture_reaches_its_sentence_within_three_seconds(
         self, person: Person, talk
     ) -> None:
         show = talk()
         click_remote(person, "PgDown")
-        person.wait(1)
-        assert not any(stop.sentence in projected(person) for stop in show.shown.stops[:2])
-        person.wait(2, frames=20)
+        person.wait(3, frames=30)
         assert not person.session.playback.playing
         assert show.shown.stops[1].sentence in projected(person)
-
-    def test_a_sentence_appears_while_its_last_move_plays(self, person: Person, talk) -> None:
-        show = talk()
-        click_remote(person, "PgDown")
-        while show.is_text_early:
-            person.wait(0.1, frames=1)
-        assert person.session.playback.playing
-        assert show.shown.stops[1].sentence in projected(person)
-
-    def test_a_press_stays_on_a_sentence_that_has_just_appeared(self, person: Person, talk) -> None:
-        show = talk()
-        click_remote(person, "PgDown")
-        person.wait(0.1)
-        show.forward()
-        person.window.presenter.forward()
-        assert show.stop is show.shown.stops[1]
-
-    def test_a_hasty_second_press_acts_after_a_glance(self, person: Person, talk, qtbot) -> None:
-        show = talk()
-        click_remote(person, "PgDown", "PgDown")
-        person.window.presenter.forward()
-        assert show.stop is show.shown.stops[1]
-        qtbot.waitUntil(lambda: show.stop is show.shown.stops[2])
 
     def test_in_a_what_if_a_click_offers_the_large_choices(self, person: Person, talk) -> None:
         talk()
