@@ -101,7 +101,7 @@ def _snapshot_faults(card, host, effects):
 def _progress_faults(card, host, moment):
     """A note can take the place of the progress. Its percentage refers to the snapshot that a leader sends."""
     words = " ".join(text for _, texts in card for text in texts)
-    for percent, index in re.findall(r"has (?:(\d+) %|a part) of snapshot #(\d+)", words):
+    for percent, index in re.findall(r"(?:(\d+) %|a part) of (?:snapshot )?#(\d+)", words):
         part = getattr(host.server.role, "incoming", None)
         if part is None or part.last_included_index != int(index):
             yield "progress", words

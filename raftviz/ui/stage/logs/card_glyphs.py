@@ -19,7 +19,7 @@ from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.layout import TEXT_LINE
 from raftviz.ui.stage.logs.machine import ValueChip
-from raftviz.ui.stage.logs.notes import wordings
+from raftviz.ui.stage.logs.notes import fact_wordings, wordings
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineLook, NoteLook
 
 _SEPARATOR = " · "
@@ -86,7 +86,7 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
 
 def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw as many facts as fit."""
-    for parts in wordings(look.facts):
+    for parts in fact_wordings(look.facts):
         if placed := _wrapped(parts, 0, box, look.size, typeface):
             for _, text, room in _rooms(placed, box, look.size, 0.5 * look.is_beside):
                 yield typeface.in_box(text, room, look.size, getattr(theme, look.ink), align=-1)

@@ -148,8 +148,12 @@ def incoming_snapshot(state: StageState, host: Host) -> IncomingSnapshot | None:
         window = sender.flow.get(host.id) if type(sender) is Leader else None
         if window and window.transfer and window.transfer.last_included_index == index:
             share = size / len(window.transfer.text)
-            return IncomingSnapshot(index, share, f"has {int(100 * share)} % of snapshot #{index}")
-    return IncomingSnapshot(index, 0, f"has a part of snapshot #{index}")
+            return IncomingSnapshot(index, share, _part_words(f"{int(100 * share)} %", index))
+    return IncomingSnapshot(index, 0, _part_words("a part", index))
+
+
+def _part_words(part: str, index: int) -> NotePart:
+    return NotePart(f"has {part} of snapshot #{index}", f"{part} of #{index}")
 
 
 def _newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:

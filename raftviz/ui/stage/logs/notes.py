@@ -87,6 +87,15 @@ def wordings(lines: Lines) -> Iterator[Lines]:
         yield from zip(parts[0].shorter)
 
 
+def fact_wordings(facts: Lines) -> Iterator[Lines]:
+    """Yield the ``wordings`` of facts. Before one with a shorter wording is omitted, all become short."""
+    kept = facts[:1] + tuple(fact for fact in facts[1:] if isinstance(fact, NotePart))
+    for parts in wordings(facts):
+        yield parts
+        if parts == kept and kept[1:]:
+            yield tuple(fact.shorter[-1] if isinstance(fact, NotePart) else fact for fact in kept)
+
+
 def facts_of(state: StageState, host: Host) -> Lines:
     """Return the standing facts about a server, the most important first."""
     return () if state.moment.secrecy.viewpoint else tuple(_facts(state, host))

@@ -8,7 +8,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
-from raftviz.ui.stage.logs.notes import RowNote, facts_of, note_of, wordings
+from raftviz.ui.stage.logs.notes import RowNote, fact_wordings, facts_of, note_of, wordings
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.card_lines import line_faults
@@ -204,6 +204,11 @@ def test_a_leader_that_ignores_a_candidate_keeps_its_count():
 def test_a_narrow_card_counts_its_voters():
     *_, shortest = wordings(table_at(now(after(JOINT))).rows[0].facts)
     assert shortest == ("3 old, 5 new voters",)
+
+
+def test_a_narrow_card_shortens_its_voters_before_another_fact_displaces_them():
+    facts = table_at(now(after(f"{JOINT}; damage S1"))).rows[0].facts
+    assert [*fact_wordings(facts)][1] == (facts[0], "3 old, 5 new voters")
 
 
 def test_an_early_action_reserves_the_line_for_facts():
