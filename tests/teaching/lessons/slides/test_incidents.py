@@ -9,11 +9,14 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster,
 from raftviz.teaching.lessons.slides.what_if.incidents import (
     FAULTS,
     REQUESTS,
+    WRITE_CRASHES,
     ImpossibleIncidentError,
 )
+from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME, MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
+from raftviz.teaching.lessons.slides.what_if.sent_messages import losable_messages
 
-INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS}
+INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS + WRITE_CRASHES}
 
 BOOKING = 'whiteboard on\nelect S1 with S2 S3 S4 S5\nrequest "book Bob" to S1\n'
 
@@ -46,6 +49,12 @@ def outcome(now: Moment, *titles: str) -> str:
         (5, "Partition in halves", "Ann has a ticket."),
         (4, "Two candidates at once", "2 to 2. A later timeout decided."),
         (5, "Two candidates at once", "Only one could win"),
+        (5, "Leader, before any copy", "The winner lacked Ann's booking"),
+        (3, "Leader, after one copy", "Ann's booking survived."),
+        (2, "Leader, after one copy", "Ann still waits."),
+        (5, "Leader, once a majority has it", "Ann's booking survived."),
+        (5, "Leader, after its response", "survived. S"),
+        (3, "Follower, which returns later", "S3 has caught up."),
         (3, "Read at a follower", "The answer came from S1."),
         (3, "Retry at a new leader", "Ann has one seat"),
         (3, "Late AppendEntries", "has not changed"),
@@ -119,6 +128,16 @@ def test_the_snapshot_that_a_follower_already_needs_is_the_late_one() -> None:
     run = Recovery(end_of(f"{BOOKING}copy S1 -> S2 S3 S4\ncompact S1"))
     INCIDENTS["Late InstallSnapshot"].play(run)
     assert run.texts[0] == "The InstallSnapshot request to S5 is delayed."
+
+
+def test_one_copy_of_the_waiting_booking_does_not_make_it_safe() -> None:
+    assert "Bob's booking survived, but S3" in outcome(end_of(BOOKING), "Leader, after one copy")
+
+
+def test_a_snapshot_can_be_lost_before_any_follower_needs_one() -> None:
+    now = end_of(f"{BOOKING}copy S1 -> S2 S3 S4 S5\ncompact S1")
+    (sent,) = (sent for sent in losable_messages(now, 0, now) if sent.kind == "InstallSnapshot")
+    assert ONLY_TIME in MessageLoss(sent).outcome
 
 
 def test_a_compacted_repetition_takes_no_seat() -> None:

@@ -39,6 +39,7 @@ def found(typed: str) -> tuple[str, bool]:
     [
         ("What if the longest log just wins?", "Rule: The longest log wins"),
         ("reboot loses vote", "Rule: A restart loses the vote"),
+        ("vote without comparing logs", "Rule: Voters do not check the log"),
         ("lease ne", "Rule: A lease never ends"),
         ("wait for all", "Rule: A commit needs all servers"),
         ("split", "Partition in halves"),

@@ -111,13 +111,23 @@ def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> N
     assert len(person.state.hosts) == 4
 
 
-@pytest.mark.usefixtures("shipped")
-def test_sliders_lose_a_message_of_their_own_run(person: Person) -> None:
+def ask_at_sliders(person: Person, *titles: str) -> None:
     slides = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
     number = next(at for at, slide in enumerate(slides) if sliders_of(slide))
     present(person, "second-class", number).detours.offer_actions()
-    choose(person.window.presenter.console, "Lost message…", "AppendEntries S1 → S2")
+    choose(person.window.presenter.console, *titles)
+
+
+@pytest.mark.usefixtures("shipped")
+def test_sliders_lose_a_message_of_their_own_run(person: Person) -> None:
+    ask_at_sliders(person, "Lost message…", "AppendEntries S1 → S2")
     assert len(person.state.clients) > 1
+
+
+@pytest.mark.usefixtures("shipped")
+def test_an_incident_continues_the_run_of_sliders(person: Person) -> None:
+    ask_at_sliders(person, "An action…", "Leader crashes")
+    assert "Ann has a ticket" in person.window.class_plans.show.detours.story.outcome
 
 
 def test_a_presentation_without_slides_has_the_usual_buttons(person: Person) -> None:

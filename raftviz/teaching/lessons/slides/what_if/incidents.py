@@ -10,8 +10,10 @@ from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import next_request, read_command
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft import messages
-from raftviz.raft.quorum import majority
+from raftviz.raft.log import Command
+from raftviz.raft.quorum import is_quorum, majority
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import passenger_of
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
@@ -69,9 +71,9 @@ def _crash(run: Recovery, servers: list[int]) -> None:
     run.play(f"{run.names(servers)} {verb}", *map(acts.Crash, servers))
 
 
-def _crash_leader(run: Recovery) -> str:
+def _crash_leader(run: Recovery, *watched: Command) -> str:
     leader, hosts = _leader(run), run.world.hosts
-    stored = [command for command in run.waiting if entries_with(command, hosts[leader])]
+    stored = [command for command in watched or run.waiting if entries_with(command, hosts[leader])]
     _crash(run, [leader])
     if not stored:
         run.settle()
@@ -267,6 +269,84 @@ def _retry_at_new_leader(run: Recovery) -> str:
     return _crash_leader(run)
 
 
+def _uncopied_write(run: Recovery) -> Command:
+    """Return a waiting command that only the leader stores. If there is none, a client sends one."""
+
+    def uncopied() -> list[Command]:
+        return [command for command in run.waiting if run.holders(command) == [run.leader]]
+
+    leader, hosts = run.working_leader, run.world.hosts
+    if not (leader and uncopied() and len(run.peers(leader)) == len(hosts) - 1):
+        _end_faults(run)
+        is_level = len({host.server.log.last_index for host in hosts.values()}) == 1
+        if run.texts or run.waiting or not (leader and is_level):
+            run.settle()
+        run.merge_scenes("First, all servers work together, and finish the earlier requests.")
+        _followers(run)
+        run.write()
+    _require(uncopied(), "no command waits for its copies")
+    return uncopied()[0]
+
+
+def _copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...]) -> None:
+    """Let a command reach only these followers, without the leader learning of any copy."""
+    world, leader = run.world, run.leader
+
+    def unwanted() -> list[Flight]:
+        links = {(holder, leader) for holder in run.holders(command)}
+        links |= {(leader, other) for other in world.hosts if other not in followers}
+        return [f for f in world.flights.values() if (f.source, f.target) in links]
+
+    def lacking() -> tuple[int, ...]:
+        return tuple(sorted({*followers}.difference(run.holders(command))))
+
+    if run.is_whiteboard and followers:
+        play_move(world, acts.Copy(leader, followers, mishap=Mishap.LOSE_RESPONSE))
+    while True:
+        for flight in unwanted():
+            perform(world, acts.Drop(selector_of(flight)))
+        run.wait(lambda: unwanted() or not lacking(), 1)
+        if not (unwanted() and run.leader == leader):
+            break
+    _require(not lacking(), "the leader reaches too few followers")
+    copied = f"the entry reaches {run.names(followers)}, but no response arrives"
+    run.play(copied if followers else "the entry reaches no follower")
+
+
+def _crash_with_copies(run: Recovery, *, most: int | None) -> str:
+    """Crash the leader when a command has reached ``most`` followers, or else a majority."""
+    command = _uncopied_write(run)
+    leader, members = run.leader, run.members(run.leader)
+    followers: tuple[int, ...] = ()
+    for peer in filter(members.has_vote, run.peers(leader)):
+        if not is_quorum((leader, *followers), members):
+            followers += (peer,)
+    _copy_unconfirmed(run, command, followers[:most])
+    return _crash_leader(run, command)
+
+
+def _crash_after_response(run: Recovery) -> str:
+    command = _uncopied_write(run)
+    if run.is_whiteboard:
+        play_move(run.world, acts.Copy(run.leader, run.peers(run.leader)))
+    run.wait(lambda: command not in run.waiting)
+    _require(command not in run.waiting, "the leader cannot commit")
+    run.play(f"{run.name(_leader(run))} copies the entry, commits it, and responds")
+    return _crash_leader(run, command)
+
+
+def _miss_write(run: Recovery) -> str:
+    _uncopied_write(run)
+    follower = _followers(run)[-1]
+    _crash(run, [follower])
+    run.settle()
+    run.play(f"{run.name(follower)} restarts", acts.Restart(follower))
+    run.settle()
+    hosts = run.world.hosts
+    has_all = hosts[follower].server.log.last_index == hosts[_leader(run)].server.log.last_index
+    return f"{run.name(follower)} has {'caught up' if has_all else 'not caught up yet'}."
+
+
 def _duplicate_request(run: Recovery) -> None:
     client = run.send(next_request(run.world, _leader(run)))
     if request := _await_flight(run, lambda flight: flight.source == client):
@@ -284,7 +364,8 @@ def _late_entries(run: Recovery) -> str:
     return _deliver_late(run, late, "AppendEntries")
 
 
-def _late_snapshot(run: Recovery) -> str:
+def send_snapshot(run: Recovery) -> Flight:
+    """Stop when a snapshot is on its way. If no follower needs one, a follower first misses an entry."""
     _end_faults(run)
     run.elect()
     leader, hosts = _leader(run), run.world.hosts
@@ -299,8 +380,11 @@ def _late_snapshot(run: Recovery) -> str:
         run.merge_scenes(
             f"First, {run.name(follower)} misses an entry, and the leader takes a snapshot."
         )
-    late = _intercept(run, lambda f: isinstance(f.message, messages.InstallSnapshotRequest))
-    return _deliver_late(run, late, "InstallSnapshot")
+    return _intercept(run, lambda f: isinstance(f.message, messages.InstallSnapshotRequest))
+
+
+def _late_snapshot(run: Recovery) -> str:
+    return _deliver_late(run, send_snapshot(run), "InstallSnapshot")
 
 
 def _deliver_late(run: Recovery, late: Flight, kind: str) -> str:
@@ -395,6 +479,38 @@ FAULTS = (
     ),
     Incident(
         "Heal and restart", "all servers and links work again", _repair, "old leader comes back"
+    ),
+)
+
+WRITE_CRASHES = (
+    Incident(
+        "Leader, before any copy",
+        "the leader crashes before it copies an entry",
+        partial(_crash_with_copies, most=0),
+    ),
+    Incident(
+        "Leader, after one copy",
+        "the leader crashes after one copy",
+        partial(_crash_with_copies, most=1),
+        "only minority",
+    ),
+    Incident(
+        "Leader, once a majority has it",
+        "the leader crashes just before it can commit",
+        partial(_crash_with_copies, most=None),
+        "after copies",
+    ),
+    Incident(
+        "Leader, after its response",
+        "the leader crashes right after its response",
+        _crash_after_response,
+        "commit ticket before followers know",
+    ),
+    Incident(
+        "Follower, which returns later",
+        "a follower misses an entry and returns",
+        _miss_write,
+        "catch up",
     ),
 )
 

@@ -71,6 +71,10 @@ class Recovery(SceneRun):
         running = (other for other in others if hosts[other].is_up)
         return tuple(to for to in running if not (is_cut(server, to) or is_cut(to, server)))
 
+    def holders(self, command: Command) -> list[int]:
+        """Return the servers whose logs contain a command."""
+        return [server for server, host in self.world.hosts.items() if entries_with(command, host)]
+
     def _reaches_majority(self, server: int) -> bool:
         """Return whether a server and its ``peers`` are a majority of its configuration."""
         return is_quorum((server, *self.peers(server)), self.members(server))

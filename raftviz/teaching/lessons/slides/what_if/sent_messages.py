@@ -1,6 +1,7 @@
 """Find the messages of a slide whose loss a class can ask about."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 import attrs
 
@@ -22,6 +23,8 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
     moment_of,
     run_to,
 )
+from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncidentError, send_snapshot
+from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 
 _MOST_EVENTS = 300
 """How many events before and after the displayed position are searched."""
@@ -109,7 +112,7 @@ def losable_messages(now: Moment, first: int, end: Moment) -> list[SentMessage]:
     found = sorted(_sent(end, max(0, now.count - _MOST_EVENTS), last), key=distance)
     written = _after_write(now)
     by_title: dict[str, SentMessage] = {}
-    for sent in (*found, *_sent(written, now.count, written.count)):
+    for sent in (*found, *_sent(written, now.count, written.count), *_snapshots(now)):
         by_title.setdefault(sent.title, sent)
     return [*by_title.values()]
 
@@ -126,6 +129,15 @@ def _sent(end: Moment, first: int, last: int) -> Iterator[SentMessage]:
             is_awaited = hosts[flight.target].is_up if flight.target > 0 else sent.command
             if flight.cause == number and arrives and is_awaited:
                 yield sent
+
+
+def _snapshots(now: Moment) -> Iterator[SentMessage]:
+    """If a server has a snapshot, yield one that the leader sends in a copy of the run."""
+    if any(host.server.log.snapshot_index for host in now.state.hosts.values()):
+        run = Recovery(now)
+        with suppress(ImpossibleIncidentError):
+            flight = send_snapshot(run)
+            yield SentMessage(flight, attrs.evolve(moment_of(run.world), secrecy=now.secrecy))
 
 
 def _after_write(now: Moment) -> Moment:

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.types import Heal
-from raftviz.teaching.lessons.slides.what_if.incidents import FAULTS, REQUESTS
+from raftviz.teaching.lessons.slides.what_if.incidents import FAULTS, REQUESTS, WRITE_CRASHES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -25,7 +25,12 @@ from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, cluster_offers, server_offers
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
-from raftviz.ui.teaching.classes.what_if.other_runs import incident_offers, lost_message, other_size
+from raftviz.ui.teaching.classes.what_if.other_runs import (
+    incident_offers,
+    lost_message,
+    other_size,
+    shows_sliders,
+)
 
 NO_CLUSTER = "This slide has no cluster on which you could try something."
 
@@ -106,19 +111,21 @@ class WhatIfBar(QWidget):
 
     def _questions(self) -> list[WhatIfOffer]:
         """Return the usual questions of a class. Each has the same digit on all slides."""
-        context, show, slide = self._context, self._show, self._show.shown
-        has_sliders = slide and slide.run and slide.run.current.story and not self._detours.current
+        context, show = self._context, self._show
         offers = [ask(context, show) for ask in (lost_message, another_rule, other_size)]
-        offers.append(WhatIfOffer("An action…", self._actions, not has_sliders, label=""))
-        requests = partial(incident_offers, context, show, REQUESTS)
-        offers.append(WhatIfOffer("Clients or members…", requests, not has_sliders, label=""))
+        incidents = partial(incident_offers, context, show)
+        offers += [
+            WhatIfOffer("An action…", self._actions, label=""),
+            WhatIfOffer("Clients or members…", partial(incidents, REQUESTS), label=""),
+            WhatIfOffer("Crash during a write…", partial(incidents, WRITE_CRASHES), label="Crash"),
+        ]
         if answer := show.other_answer.offer(show.visible_slide):
             offers.append(answer)
         return offers
 
     def _actions(self) -> list[WhatIfOffer]:
         faults = incident_offers(self._context, self._show, FAULTS)
-        return [*faults, WhatIfOffer("By hand…", self._single_moves)]
+        return [*faults, WhatIfOffer("By hand…", self._single_moves, not shows_sliders(self._show))]
 
     def _single_moves(self) -> list[WhatIfOffer]:
         reveal = self._detours.toggle_answer

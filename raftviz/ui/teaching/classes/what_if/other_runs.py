@@ -51,6 +51,12 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
     return WhatIfOffer("Cluster size…", lambda: sizes, keywords="only number of servers")
 
 
+def shows_sliders(show: SlideShow) -> bool:
+    """Return whether the class sees sliders and their timeline, instead of one position."""
+    slide = show.shown
+    return bool(slide and slide.run and slide.run.current.story and not show.detours.current)
+
+
 def _secrecy(context: AppContext, show: SlideShow) -> Secrecy:
     """Hide what the slide has not introduced, but not what only its open question hides."""
     known, run = context.session.session.spoilers.secrecy, show.shown.run if show.shown else None
@@ -132,7 +138,8 @@ def incident_offers(
 
 
 def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> None:
-    recovery, secrecy = Recovery(show.detours.position), _secrecy(context, show)
+    start = _stretch(context, show)[0] if shows_sliders(show) else show.detours.position
+    recovery, secrecy = Recovery(start), _secrecy(context, show)
     try:
         outcome = incident.play(recovery)
     except ImpossibleIncidentError as error:
