@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.slides.what_if.incidents import (
 from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME, MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import losable_messages
+from raftviz.teaching.lessons.slides.what_if.server_incidents import server_incidents
 
 INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS + WRITE_CRASHES}
 
@@ -138,6 +139,23 @@ def test_a_snapshot_can_be_lost_before_any_follower_needs_one() -> None:
     now = end_of(f"{BOOKING}copy S1 -> S2 S3 S4 S5\ncompact S1")
     (sent,) = (sent for sent in losable_messages(now, 0, now) if sent.kind == "InstallSnapshot")
     assert ONLY_TIME in MessageLoss(sent).outcome
+
+
+@pytest.mark.parametrize(
+    ("moves", "title", "words"),
+    [
+        ("copy S1 -> S2; crash S1", "S2 times out first", "S2 leads. Bob has one seat"),
+        ("copy S1 -> S2 S3; crash S1", "S5 times out first", "S5 got too few votes. S2 leads."),
+        ("crash S1; elect S2 with S3 S4", "S5 times out first", "S5 won its election."),
+        ("partition S4 S5", "S3 crashes", "Bob still waits."),
+        ("partition S4 S5", "S3 is cut off", "Bob still waits."),
+        ("crash S1; elect S2 with S3 S4", "S1 restarts", "as a follower. S2 leads."),
+    ],
+)
+def test_the_outcome_for_a_named_server(moves: str, title: str, words: str) -> None:
+    now = end_of(BOOKING + moves.replace("; ", "\n"))
+    (incident,) = (it for it in server_incidents(now, int(title[1])) if it.title == title)
+    assert words in incident.play(Recovery(now))
 
 
 def test_a_compacted_repetition_takes_no_seat() -> None:

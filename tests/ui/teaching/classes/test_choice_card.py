@@ -144,6 +144,11 @@ class TestOnSlides:
         QTest.keyClicks(opened(person), "only 4 servers\r")
         assert "4 servers" in show.detours.title
 
+    def test_a_question_about_a_named_server_plays_on(self, person: Person) -> None:
+        show = present(person, CLASS, 4)
+        QTest.keyClicks(opened(person), "S5 dies\r")
+        assert show.detours.title == "What if S5 crashes?"
+
     def test_unknown_words_get_a_plain_answer(self, person: Person) -> None:
         present(person, CLASS, 2)
         QTest.keyClicks(card := opened(person), "bitcoin")

@@ -59,7 +59,7 @@ def _followers(run: Recovery) -> list[int]:
     return followers
 
 
-def _serve(run: Recovery) -> None:
+def serve(run: Recovery) -> None:
     """Show whether the cluster still serves its clients."""
     if not run.waiting:
         run.write()
@@ -71,7 +71,8 @@ def _crash(run: Recovery, servers: list[int]) -> None:
     run.play(f"{run.names(servers)} {verb}", *map(acts.Crash, servers))
 
 
-def _crash_leader(run: Recovery, *watched: Command) -> str:
+def crash_leader(run: Recovery, *watched: Command) -> str:
+    """Play on after the crash, and say what became of a ``watched`` command, or else of a waiting one."""
     leader, hosts = _leader(run), run.world.hosts
     stored = [command for command in watched or run.waiting if entries_with(command, hosts[leader])]
     _crash(run, [leader])
@@ -94,7 +95,7 @@ def _crash_leader(run: Recovery, *watched: Command) -> str:
 
 def _crash_follower(run: Recovery) -> None:
     _crash(run, _followers(run)[-1:])
-    _serve(run)
+    serve(run)
 
 
 def _crash_majority(run: Recovery) -> None:
@@ -104,7 +105,7 @@ def _crash_majority(run: Recovery) -> None:
     victims = running[len(voters) - majority(len(voters)) :]
     _require(victims, "a majority has already failed")
     _crash(run, victims)
-    _serve(run)
+    serve(run)
 
 
 def _possible(run: Recovery, *kinds: Callable[[int], acts.Action]) -> list[acts.Action]:
@@ -125,7 +126,7 @@ def _partition(run: Recovery, *, in_halves: bool) -> None:
     partition = acts.Partition((tuple(side),))
     subject = "the partition changes, and" if run.world.network.groups else "a partition"
     run.play(f"{subject} separates {run.names(side)} from the others", partition)
-    _serve(run)
+    serve(run)
 
 
 def _end_faults(run: Recovery) -> None:
@@ -259,14 +260,14 @@ def _retry_at_new_leader(run: Recovery) -> str:
     server = host.server
     entries = (entry for command in run.waiting for entry in entries_with(command, host))
     if not run.world.flights and any(entry.index <= server.last_applied for entry in entries):
-        return _crash_leader(run)  # A response is already lost.
+        return crash_leader(run)  # A response is already lost.
     is_pending = server.commit_index < server.log.last_index
     if not (run.waiting and is_pending and server.log.last_term == server.current_term):
         run.write()
     result = _intercept(run, lambda flight: isinstance(flight.message, messages.ClientResponse))
     text = f"{run.name(leader)} commits, but its response to {run.name(result.target)} is lost"
     run.play(text, acts.Drop(selector_of(result)))
-    return _crash_leader(run)
+    return crash_leader(run)
 
 
 def _uncopied_write(run: Recovery) -> Command:
@@ -322,7 +323,7 @@ def _crash_with_copies(run: Recovery, *, most: int | None) -> str:
         if not is_quorum((leader, *followers), members):
             followers += (peer,)
     _copy_unconfirmed(run, command, followers[:most])
-    return _crash_leader(run, command)
+    return crash_leader(run, command)
 
 
 def _crash_after_response(run: Recovery) -> str:
@@ -332,7 +333,7 @@ def _crash_after_response(run: Recovery) -> str:
     run.wait(lambda: command not in run.waiting)
     _require(command not in run.waiting, "the leader cannot commit")
     run.play(f"{run.name(_leader(run))} copies the entry, commits it, and responds")
-    return _crash_leader(run, command)
+    return crash_leader(run, command)
 
 
 def _miss_write(run: Recovery) -> str:
@@ -450,7 +451,7 @@ def _remove_server(run: Recovery, *, is_leader: bool) -> str:
 
 
 FAULTS = (
-    Incident("Leader crashes", "the leader crashes", _crash_leader, "dies fails"),
+    Incident("Leader crashes", "the leader crashes", crash_leader, "dies fails"),
     Incident("Follower crashes", "a follower crashes", _crash_follower, "dies fails"),
     Incident("Majority crashes", "a majority crashes", _crash_majority, "dies fails quorum"),
     Incident(
@@ -478,7 +479,10 @@ FAULTS = (
         "tie split vote election",
     ),
     Incident(
-        "Heal and restart", "all servers and links work again", _repair, "old leader comes back"
+        "Heal and restart",
+        "all servers and links work again",
+        _repair,
+        "old leader network partition comes back",
     ),
 )
 

@@ -118,7 +118,7 @@ class Recovery(SceneRun):
             verb = "books at" if self.world.cluster.options.machine == "seats" else "writes to"
             self.play(f"{self.name(client)} {verb} {self.name(leader)}")
 
-    def _campaign(self, server: int) -> None:
+    def campaign(self, server: int) -> None:
         """Let a server try to become the leader now. A stale leader first learns the current term."""
         world, peers = self.world, self.peers(server)
         if not self.is_whiteboard:
@@ -141,11 +141,11 @@ class Recovery(SceneRun):
         elif able:
             for server in sorted(able * 3, key=able.index):
                 if not self.working_leader:
-                    self._campaign(server)
+                    self.campaign(server)
         else:
             led = (self.leader, *self.peers(self.leader)) if self.leader else ()
             if orphans := [server for server in self.running if server not in led]:
-                self._campaign(orphans[0])
+                self.campaign(orphans[0])
         if winner := self.working_leader:
             self.play(f"after a timeout, {self.name(winner)} wins an election")
         else:
@@ -157,7 +157,7 @@ class Recovery(SceneRun):
             if not entries_with(command, self.world.hosts[server]):
                 trial = Recovery(moment_of(self.world))
                 for _ in range(2):  # In the first election, it may only learn the current term.
-                    trial._campaign(server)
+                    trial.campaign(server)
                     if trial.working_leader == server:
                         return 0 if entries_with(command, trial.world.hosts[server]) else server
         return 0

@@ -28,6 +28,7 @@ from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
 from raftviz.ui.teaching.classes.what_if.other_runs import (
     incident_offers,
     lost_message,
+    named_server_offers,
     other_size,
     shows_sliders,
 )
@@ -118,6 +119,7 @@ class WhatIfBar(QWidget):
             WhatIfOffer("An action…", self._actions, label=""),
             WhatIfOffer("Clients or members…", partial(incidents, REQUESTS), label=""),
             WhatIfOffer("Crash during a write…", partial(incidents, WRITE_CRASHES), label="Crash"),
+            WhatIfOffer("A certain server…", partial(named_server_offers, context, show)),
         ]
         if answer := show.other_answer.offer(show.visible_slide):
             offers.append(answer)

@@ -51,6 +51,7 @@ class OfferSearch:
         self._offers, self._words, self._index = {}, {}, None
 
     def _read(self) -> None:
+        """Of choices with the same title, keep the last. So an incident replaces the single move."""
         for offer in _flattened(self._questions(), "", _DEPTH):
             self._offers[offer.title] = offer
             self._words[offer.title] = " ".join(["", *split_words(offer.title)])

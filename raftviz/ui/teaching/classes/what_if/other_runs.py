@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncident
 from raftviz.teaching.lessons.slides.what_if.lost_message import MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage, losable_messages
+from raftviz.teaching.lessons.slides.what_if.server_incidents import server_incidents
 from raftviz.tools.experiments.sweep import run_story
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.slide_show import SlideShow
@@ -137,9 +138,22 @@ def incident_offers(
     ]
 
 
+def named_server_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer]:
+    """Offer a group of incidents for each server."""
+    now = _position(context, show)
+    groups = {now.naming.name(at): [*server_incidents(now, at)] for at in now.servers}
+    return [
+        WhatIfOffer(f"{name}…", partial(incident_offers, context, show, incidents), bool(incidents))
+        for name, incidents in groups.items()
+    ]
+
+
+def _position(context: AppContext, show: SlideShow) -> Moment:
+    return _stretch(context, show)[0] if shows_sliders(show) else show.detours.position
+
+
 def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> None:
-    start = _stretch(context, show)[0] if shows_sliders(show) else show.detours.position
-    recovery, secrecy = Recovery(start), _secrecy(context, show)
+    recovery, secrecy = Recovery(_position(context, show)), _secrecy(context, show)
     try:
         outcome = incident.play(recovery)
     except ImpossibleIncidentError as error:
