@@ -135,6 +135,11 @@ def test_one_copy_of_the_waiting_booking_does_not_make_it_safe() -> None:
     assert "Bob's booking survived, but S3" in outcome(end_of(BOOKING), "Leader, after one copy")
 
 
+def test_a_new_leader_repairs_the_logs_before_it_crashes_after_one_copy() -> None:
+    now = end_of(f"{BOOKING}crash S1\nrestart S1\nelect S1 with S2 S3")
+    assert "booking survived" in outcome(now, "Leader, after one copy")
+
+
 def test_a_snapshot_can_be_lost_before_any_follower_needs_one() -> None:
     now = end_of(f"{BOOKING}copy S1 -> S2 S3 S4 S5\ncompact S1")
     (sent,) = (sent for sent in losable_messages(now, 0, now) if sent.kind == "InstallSnapshot")

@@ -270,6 +270,17 @@ def _retry_at_new_leader(run: Recovery) -> str:
     return crash_leader(run)
 
 
+def _accept_next_request(run: Recovery) -> bool:
+    """Return whether the leader can copy its log to each follower without a rejection or a snapshot."""
+    hosts = run.world.hosts
+    leader = hosts[run.leader].server
+    return all(
+        index > leader.log.snapshot_index
+        and hosts[follower].server.log.term_at(index - 1) == leader.log.term_at(index - 1)
+        for follower, index in leader.as_leader.next_index.items()
+    )
+
+
 def _uncopied_write(run: Recovery) -> Command:
     """Return a waiting command that only the leader stores. If there is none, a client sends one."""
 
@@ -277,10 +288,10 @@ def _uncopied_write(run: Recovery) -> Command:
         return [command for command in run.waiting if run.holders(command) == [run.leader]]
 
     leader, hosts = run.working_leader, run.world.hosts
-    if not (leader and uncopied() and len(run.peers(leader)) == len(hosts) - 1):
+    is_whole = leader and len(run.peers(leader)) == len(hosts) - 1
+    if not (is_whole and uncopied() and _accept_next_request(run)):
         _end_faults(run)
-        is_level = len({host.server.log.last_index for host in hosts.values()}) == 1
-        if run.texts or run.waiting or not (leader and is_level):
+        if run.texts or run.waiting or not (leader and _accept_next_request(run)):
             run.settle()
         run.merge_scenes("First, all servers work together, and finish the earlier requests.")
         _followers(run)
