@@ -11,8 +11,8 @@ from raftviz.raft.log import Log
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
-_THINNEST, _MARKED, _WIDEST = 1.9, 5.0, 9.0
-"""The widths of columns as multiples of the text size: for a term, a marked tile, and a long command."""
+_THINNEST, _NAMED, _MARKED, _WIDEST = 1.9, 3.0, 5.0, 9.0
+"""The widths of columns as multiples of the text size: for a term, a name, a marked tile, and a long command."""
 
 FOLD, SNAPSHOT = 1.7, 10.0
 """The widths of a fold, and of the columns that a snapshot covers."""
@@ -72,11 +72,11 @@ def columns_for(
     # The widest columns shrink first.
     free = room.width - sum([wide for _, _, wide, is_fold in parts if is_fold])
     wanted = {index: wide for index, _, wide, is_fold in parts if not is_fold}
-    kept = {}
+    kept, mark = {}, _marked_width(room, wanted, marked, free)
     for index in filter(wanted.__contains__, marked):
         spare = free - (len(wanted) - 1) * _THINNEST * room.size
         if spare > _THINNEST * room.size:
-            kept[index] = min(max(wanted.pop(index), _MARKED * room.size), spare)
+            kept[index] = min(max(wanted.pop(index), mark), spare)
             free -= kept[index]
     most = _width_limit(room, wanted.values(), free)
     columns, x = [], room.left
@@ -85,6 +85,18 @@ def columns_for(
         columns.append(Column(first, end, x, floor(given), is_fold))
         x += columns[-1].w
     return tuple(columns)
+
+
+def _marked_width(
+    room: ColumnRoom, wanted: dict[int, float], marked: tuple[int, ...], free: float
+) -> float:
+    """Return the width of a marked column. It is a little narrower, if the others then keep their names."""
+    others = [
+        min(wide, _NAMED * room.size) for index, wide in wanted.items() if index not in marked
+    ]
+    share = (free - sum(others)) / max(1, len(wanted) - len(others))
+    usual = _MARKED * room.size
+    return share if usual - room.size <= share < usual else usual
 
 
 def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> float:
