@@ -416,8 +416,10 @@ class SlideShow(QObject):
             return
         self._focus_own_side()
         if self._target is not None and self.shown is not None:
+            is_unseen = self._pace and _looks_like(self.shown, self.shown.stops[self._target])
             self._arrive(self.shown, self._target)
-            return
+            if not is_unseen:
+                return
         follows_vote = self.vote.forward() if self.vote.is_active else self._begin_vote()
         if not (follows_vote or self.other_answer.page(self.visible_slide)):
             self._move(1)
@@ -578,6 +580,14 @@ def _position(
     """Return a value that increases from stop to stop. Without a stop, return it for what the window shows."""
     stop = stop or Stop(prepared.session.cursor, prepared.run.state if prepared.run else None)
     return stop.state.place if stop.state else (), stop.cursor.count, stop.cursor.time_us
+
+
+def _looks_like(prepared: PreparedSlide, stop: Stop) -> bool:
+    """Return whether the playback to a stop has no event, message, question or answer left to show."""
+    session, run = prepared.session, prepared.run
+    if session.count < stop.cursor.count or session.moment.state.flights:
+        return False
+    return run is None or (run.state == stop.state and run.current.question is None)
 
 
 def _leads_to(start: Stop, end: Stop) -> bool:

@@ -21,7 +21,7 @@ from tests.ui.teaching.classes.class_window import (
     person,
     projected,
 )
-from tests.ui.teaching.classes.what_if_bar import offered
+from tests.ui.teaching.classes.what_if_bar import offered, present
 from tests.ui.teaching.lessons.lesson_panel import panel
 from tests.ui.user import Person
 
@@ -152,6 +152,15 @@ class TestOneScreen:
         person.wait(0.7)
         click_remote(person, "PgDown")
         assert show.is_at_end
+
+    @pytest.mark.usefixtures("shipped")
+    def test_a_press_right_after_the_last_event_plays_on(self, person: Person) -> None:
+        show = present(person, "class-of-45-minutes", 4)
+        click_remote(person, "PgDown")
+        while person.session.count < show.shown.stops[1].cursor.count:
+            person.wait(0.05, frames=1)
+        click_remote(person, "PgDown")
+        assert "S1 crashes now" in projected(person)
 
     def test_no_key_for_next_leads_past_the_end_screen(self, person: Person, talk) -> None:
         show = talk(-1)
