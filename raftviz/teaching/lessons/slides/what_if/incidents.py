@@ -314,7 +314,9 @@ def _copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...
 
     if run.is_whiteboard and followers:
         play_move(world, acts.Copy(leader, followers, mishap=Mishap.LOSE_RESPONSE))
-    while True:
+    # With a changed rule, a follower may never store the command.
+    end_us = world.time_us + 2 * world.current_settings.election_timeout_us[1]
+    while world.time_us < end_us:
         for flight in unwanted():
             perform(world, acts.Drop(selector_of(flight)))
         run.wait(lambda: unwanted() or not lacking(), 1)
