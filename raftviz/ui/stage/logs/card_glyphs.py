@@ -99,7 +99,7 @@ def draw_note(look: NoteLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     titles, ink = max(1, note.harm_lines), theme.broken if note.harm_lines else theme.text
     # To make room for facts, a note can become shorter, but it loses none of its parts.
     whole = [parts for parts in wordings(note.lines) if len(parts) == len(note.lines)]
-    with_facts = [parts + facts for parts in whole for facts in wordings(look.facts) if facts]
+    with_facts = [parts + facts for parts in whole for facts in fact_wordings(look.facts) if facts]
     for parts in (*with_facts, *wordings(note.lines)):
         for bold in (titles, 0):
             if placed := _wrapped(parts, bold, box, size, typeface):
