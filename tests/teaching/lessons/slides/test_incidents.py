@@ -4,18 +4,20 @@ import pytest
 
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster, moment_of
+from raftviz.teaching.lessons.slides.what_if.incident_steps import server_incidents
 from raftviz.teaching.lessons.slides.what_if.incidents import (
     FAULTS,
     REQUESTS,
     WRITE_CRASHES,
     ImpossibleIncidentError,
+    copy_unconfirmed,
 )
 from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME, MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import losable_messages
-from raftviz.teaching.lessons.slides.what_if.server_incidents import server_incidents
 
 INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS + WRITE_CRASHES}
 
@@ -42,12 +44,12 @@ def outcome(now: Moment, *titles: str) -> str:
 @pytest.mark.parametrize(
     ("servers", "title", "words"),
     [
-        (3, "Follower crashes", "S1 leads. Ann has a ticket."),
+        (3, "Follower crashes", "S1 leads. Ann has a ticket for seat 1."),
         (5, "Majority crashes", "needs 3 servers. Ann still waits."),
         (3, "All crash and restart", "leads."),
-        (3, "Leader is cut off", "has not reached S1. Ann has a ticket."),
+        (3, "Leader is cut off", "has not reached S1. Ann has a ticket for seat 1."),
         (4, "Partition in halves", "No server reaches a majority"),
-        (5, "Partition in halves", "Ann has a ticket."),
+        (5, "Partition in halves", "Ann has a ticket for seat 1."),
         (4, "Two candidates at once", "2 to 2. A later timeout decided."),
         (5, "Two candidates at once", "Only one could win"),
         (5, "Leader, before any copy", "The winner lacked Ann's booking"),
@@ -95,7 +97,7 @@ def test_a_waiting_passenger_is_served_when_the_majority_returns() -> None:
 
 def test_a_ticket_on_its_way_arrives_after_the_crash_of_its_sender() -> None:
     now = end_of(f"{BOOKING}copy S1 -> S2 S3 but hold result")
-    assert outcome(now, "Leader crashes").endswith("Bob has a ticket.")
+    assert outcome(now, "Leader crashes").endswith("Bob has a ticket for seat 1.")
 
 
 def test_a_passenger_whose_ticket_is_already_lost_is_the_one_who_retries() -> None:
@@ -166,3 +168,12 @@ def test_the_outcome_for_a_named_server(moves: str, title: str, words: str) -> N
 def test_a_compacted_repetition_takes_no_seat() -> None:
     now = fresh_cluster(end_of("", "snapshot_every=1").history.settings, 5, is_whiteboard=False)
     assert "Ann has one seat" in outcome(now, "Duplicate request")
+
+
+def test_a_copy_that_never_arrives_ends_the_wait() -> None:
+    now = fresh_cluster(end_of("").history.settings, 5, is_whiteboard=False)
+    run = Recovery(now)
+    run.write()
+    run.play("S2 crashes", Crash(2))
+    with pytest.raises(ImpossibleIncidentError, match="too few followers"):
+        copy_unconfirmed(run, run.waiting[0], (2, 3, 4, 5))

@@ -55,6 +55,13 @@ def test_a_similar_rule_does_not_pass_for_the_wanted_one() -> None:
     assert not found("leader renumbers old entries")[1]
 
 
+@pytest.mark.parametrize(("is_complete", "place"), [(True, 0), (False, 1)])
+def test_a_half_understood_sentence_follows_an_exact_choice(is_complete: bool, place: int) -> None:
+    listed, composed = WhatIfOffer("Leader crashes", Mock()), WhatIfOffer("S1 crashes", Mock())
+    with closing(OfferSearch(lambda: [listed], lambda _: (composed, is_complete))) as search:
+        assert search.find("leader crashes")[0].index(composed) == place
+
+
 def pause(card: ChoiceCard) -> None:
     for timer in [timer for timer in card.findChildren(QTimer) if timer.isActive()]:
         timer.stop()

@@ -79,6 +79,13 @@ class TestAtAnOpenQuestion:
         assert "2 to 2" in person.window.controller.caption
         assert leader_of(person.state.hosts)
 
+    @pytest.mark.usefixtures("show")
+    def test_a_typed_question_plays_by_itself_to_its_outcome(self, person: Person) -> None:
+        click(person, "what-if")
+        type_at(person.window.canvas, "four servers, then S3 and S4 die\n")
+        person.wait(20, frames=200)
+        assert "a majority, which needs 3 servers" in person.window.controller.caption
+
     def test_an_incident_continues_the_previous_one(self, person: Person, show) -> None:
         ask(person, *FOUR)
         for title in ("Add a server", "Remove the leader"):

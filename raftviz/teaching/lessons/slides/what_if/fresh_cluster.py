@@ -16,6 +16,9 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Leader
 
+SIZES = ("One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
+"""The possible numbers of servers. In a list, the digit of each choice is its number."""
+
 _MOST_EVENTS = 1_500
 """How many events a what-if simulates while it waits for something, such as a leader."""
 

@@ -16,11 +16,16 @@ from raftviz.raft.log import Command
 from raftviz.raft.quorum import is_quorum, majority
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import passenger_of
+from raftviz.teaching.lessons.slides.what_if.outcome import outcome_of
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 
 
 class ImpossibleIncidentError(Exception):
     """An incident cannot happen in a position. The message is a sentence for the class."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(f"This cannot happen here, because {reason}.")
+        self.reason = reason
 
 
 class Incident(NamedTuple):
@@ -31,81 +36,94 @@ class Incident(NamedTuple):
     script: Callable[[Recovery], str | None]
     keywords: str = ""
     """Other words by which a teacher can search for it."""
+    servers: int = 0
+    """If the incident happens in a fresh cluster, the size of this cluster."""
 
     def play(self, run: Recovery) -> str:
         """Add the scenes to a run, and return the outcome. Raises ImpossibleIncidentError."""
         finding = self.script(run)
-        _require(run.texts, "it would change nothing")
-        return f"{finding or ''} {run.outcome()}".strip()
+        require(run.texts, "it would change nothing")
+        return f"{finding or ''} {outcome_of(run)}".strip()
 
 
-def _require(condition: object, reason: str) -> None:
+def require(condition: object, reason: str) -> None:
+    """Raise ImpossibleIncidentError unless a condition holds."""
     if not condition:
-        raise ImpossibleIncidentError(f"This cannot happen here, because {reason}.")
+        raise ImpossibleIncidentError(reason)
 
 
-def _leader(run: Recovery) -> int:
+def current_leader(run: Recovery) -> int:
     """Return the leader. If there is none, an election comes first."""
     if not run.leader:
         run.elect()
-    _require(run.leader, "the cluster cannot elect a leader")
+    require(run.leader, "the cluster cannot elect a leader")
     return run.leader
 
 
-def _followers(run: Recovery) -> list[int]:
-    _leader(run)
+def running_followers(run: Recovery) -> list[int]:
+    """Return the running voters that do not lead, beginning with the most up-to-date log."""
+    current_leader(run)
     followers = [server for server in run.running if not run.has_role(server, Leader)]
-    _require(followers, "no follower is running")
+    require(followers, "no follower is running")
     return followers
 
 
-def serve(run: Recovery) -> None:
+def _serve(run: Recovery) -> None:
     """Show whether the cluster still serves its clients."""
     if not run.waiting:
         run.write()
     run.settle()
 
 
-def _crash(run: Recovery, servers: list[int]) -> None:
+def crash(run: Recovery, servers: list[int], *watched: Command) -> None:
+    """Crash servers. If one leads, ``play_on`` follows a ``watched`` command, or else a waiting one."""
+    if (leader := run.leader) in servers:
+        host = run.world.hosts[leader]
+        stored = ((c, entry) for c in watched or run.waiting for entry in entries_with(c, host))
+        run.at_risk = next(stored, run.at_risk)
     verb = "crash" if servers[1:] else "crashes"
     run.play(f"{run.names(servers)} {verb}", *map(acts.Crash, servers))
 
 
-def crash_leader(run: Recovery, *watched: Command) -> str:
-    """Play on after the crash, and say what became of a ``watched`` command, or else of a waiting one."""
-    leader, hosts = _leader(run), run.world.hosts
-    stored = [command for command in watched or run.waiting if entries_with(command, hosts[leader])]
-    _crash(run, [leader])
-    if not stored:
+def play_on(run: Recovery) -> str:
+    """Let the cluster settle, and say what became of the entry whose leader has crashed."""
+    if run.at_risk is None:
         run.settle()
         return ""
-    command = stored[0]
-    rival = run.winner_without(command)
+    command, entry = run.at_risk
+    rival = 0 if run.working_leader else run.winner_without(command)
     run.elect()
     if not (winner := run.working_leader):
         return ""
-    has_survived = entries_with(command, hosts[winner])
+    log = run.world.hosts[winner].server.log
     run.settle()
-    entry = f"{run.name(command.client)}'s {'booking' if passenger_of(command.text) else 'command'}"
-    if not has_survived:
-        return f"The winner lacked {entry}, so it had to be sent again."
+    if entry.index < log.snapshot_index:
+        return ""  # The log no longer shows which entry was at this index.
+    words = f"{run.name(command.client)}'s {'booking' if passenger_of(command.text) else 'command'}"
+    if log.term_at(entry.index) != entry.term:
+        return f"The winner lacked {words}, so it had to be sent again."
     risk = f", but {run.name(rival)} could have won without it" if rival else ""
-    return f"{entry} survived{risk}."
+    return f"{words} survived{risk}."
+
+
+def _crash_leader(run: Recovery, *watched: Command) -> str:
+    crash(run, [current_leader(run)], *watched)
+    return play_on(run)
 
 
 def _crash_follower(run: Recovery) -> None:
-    _crash(run, _followers(run)[-1:])
-    serve(run)
+    crash(run, running_followers(run)[-1:])
+    _serve(run)
 
 
 def _crash_majority(run: Recovery) -> None:
-    leader = _leader(run)
+    leader = current_leader(run)
     voters = run.members(leader).voters
     running = sorted({*run.running} & {*voters}, key=lambda server: (server != leader, server))
     victims = running[len(voters) - majority(len(voters)) :]
-    _require(victims, "a majority has already failed")
-    _crash(run, victims)
-    serve(run)
+    require(victims, "a majority has already failed")
+    crash(run, victims)
+    _serve(run)
 
 
 def _possible(run: Recovery, *kinds: Callable[[int], acts.Action]) -> list[acts.Action]:
@@ -120,13 +138,18 @@ def _restart_all(run: Recovery) -> None:
 
 
 def _partition(run: Recovery, *, in_halves: bool) -> None:
-    followers = _followers(run)
+    split(run, in_halves=in_halves)
+    _serve(run)
+
+
+def split(run: Recovery, *, in_halves: bool) -> None:
+    """Separate the leader from the others, alone or with half of the cluster."""
+    followers = running_followers(run)
     size = len(run.members(run.leader).voters) // 2 if in_halves else 1
     side = sorted([run.leader, *followers][: max(1, size)])
     partition = acts.Partition((tuple(side),))
     subject = "the partition changes, and" if run.world.network.groups else "a partition"
     run.play(f"{subject} separates {run.names(side)} from the others", partition)
-    serve(run)
 
 
 def _end_faults(run: Recovery) -> None:
@@ -137,24 +160,29 @@ def _end_faults(run: Recovery) -> None:
 
 def _repair(run: Recovery) -> None:
     _end_faults(run)
-    _require(run.texts, "all servers and links already work")
+    require(run.texts, "all servers and links already work")
     run.settle()
 
 
-def _rivals(run: Recovery) -> list[tuple[int, int]]:
+def rivals(run: Recovery) -> list[tuple[int, int]]:
     """Return the pairs of servers that would be candidates in the same term."""
     able = [server for server in run.running if not run.has_role(server, Leader)]
     return [(a, b) for a in able for b in able if a != b and run.term(a) == run.term(b)]
 
 
-def _two_candidates(run: Recovery) -> str:
-    if not _rivals(run):
+def two_candidates(run: Recovery) -> str:
+    """Let two followers ``compete``."""
+    if not (rivals(run) or run.texts):
         _end_faults(run)
         run.settle()
         run.merge_scenes("First, all servers take part again, and learn the current term.")
-    pairs = _rivals(run)
-    _require(pairs, "no two running followers have the same term")
-    pair = max(pairs, key=lambda pair: run.term(pair[0]))
+    pairs = rivals(run)
+    require(pairs, "no two running followers have the same term")
+    return compete(run, max(pairs, key=lambda pair: run.term(pair[0])))
+
+
+def compete(run: Recovery, pair: tuple[int, int]) -> str:
+    """Let two servers time out at once, and say how their election ends."""
     voters = [server for server in run.running if server not in pair]
     camps, term = {pair[0]: voters[::2], pair[1]: voters[1::2]}, run.term(pair[0]) + 1
     timeouts = [acts.Elect(at) if run.is_whiteboard else acts.Timeout(at) for at in pair]
@@ -226,48 +254,59 @@ def _await_flight(
 
 def _intercept(run: Recovery, is_wanted: Callable[[Flight], bool]) -> Flight:
     """Let the leader copy its log, and stop when a wanted message is on its way."""
-    if run.is_whiteboard and (peers := run.peers(_leader(run))):
+    if run.is_whiteboard and (peers := run.peers(current_leader(run))):
         perform(run.world, acts.Copy(run.leader, peers))
     flight = _await_flight(run, is_wanted)
-    _require(flight, "the leader reaches too few followers")
+    require(flight, "the leader reaches too few followers")
     assert flight is not None
     return flight
 
 
 def _write(run: Recovery) -> None:
-    _leader(run)
+    current_leader(run)
     run.write()
     run.settle()
 
 
 def _read(run: Recovery, *, at_follower: bool) -> str:
-    server = _followers(run)[-1] if at_follower else _leader(run)
+    server = running_followers(run)[-1] if at_follower else current_leader(run)
+    client = read_at(run, server)
+    if run.world.clients[client].operation:
+        run.settle()
+    reader = run.world.clients[client]
+    return "" if reader.operation else f"The answer came from {run.name(reader.leader)}."
+
+
+def read_at(run: Recovery, server: int) -> int:
+    """Let a client send a read to a server, and return the client."""
     world = run.world
     client = run.send(acts.Request(read_command(world, world.cluster.options.machine), server))
     run.wait(lambda: not any(client in (f.source, f.target) for f in world.flights.values()), 1)
     world.finish_move()
     run.play(f"{run.name(client)} sends a read to {run.name(server)}")
-    if world.clients[client].operation:
-        run.settle()
-    reader = world.clients[client]
-    return "" if reader.operation else f"The answer came from {run.name(reader.leader)}."
+    return client
 
 
 def _retry_at_new_leader(run: Recovery) -> str:
+    lose_response(run)
+    return _crash_leader(run)
+
+
+def lose_response(run: Recovery) -> None:
+    """Let the leader commit a command, and lose the response to its client."""
     run.elect()
-    leader = _leader(run)
+    leader = current_leader(run)
     host = run.world.hosts[leader]
     server = host.server
     entries = (entry for command in run.waiting for entry in entries_with(command, host))
     if not run.world.flights and any(entry.index <= server.last_applied for entry in entries):
-        return crash_leader(run)  # A response is already lost.
+        return  # A response is already lost.
     is_pending = server.commit_index < server.log.last_index
     if not (run.waiting and is_pending and server.log.last_term == server.current_term):
         run.write()
     result = _intercept(run, lambda flight: isinstance(flight.message, messages.ClientResponse))
     text = f"{run.name(leader)} commits, but its response to {run.name(result.target)} is lost"
     run.play(text, acts.Drop(selector_of(result)))
-    return crash_leader(run)
 
 
 def _accept_next_request(run: Recovery) -> bool:
@@ -294,13 +333,13 @@ def _uncopied_write(run: Recovery) -> Command:
         if run.texts or run.waiting or not (leader and _accept_next_request(run)):
             run.settle()
         run.merge_scenes("First, all servers work together, and finish the earlier requests.")
-        _followers(run)
+        running_followers(run)
         run.write()
-    _require(uncopied(), "no command waits for its copies")
+    require(uncopied(), "no command waits for its copies")
     return uncopied()[0]
 
 
-def _copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...]) -> None:
+def copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...]) -> None:
     """Let a command reach only these followers, without the leader learning of any copy."""
     world, leader = run.world, run.leader
 
@@ -322,7 +361,7 @@ def _copy_unconfirmed(run: Recovery, command: Command, followers: tuple[int, ...
         run.wait(lambda: unwanted() or not lacking(), 1)
         if not (unwanted() and run.leader == leader):
             break
-    _require(not lacking(), "the leader reaches too few followers")
+    require(not lacking(), "the leader reaches too few followers")
     copied = f"the entry reaches {run.names(followers)}, but no response arrives"
     run.play(copied if followers else "the entry reaches no follower")
 
@@ -335,8 +374,8 @@ def _crash_with_copies(run: Recovery, *, most: int | None) -> str:
     for peer in filter(members.has_vote, run.peers(leader)):
         if not is_quorum((leader, *followers), members):
             followers += (peer,)
-    _copy_unconfirmed(run, command, followers[:most])
-    return crash_leader(run, command)
+    copy_unconfirmed(run, command, followers[:most])
+    return _crash_leader(run, command)
 
 
 def _crash_after_response(run: Recovery) -> str:
@@ -344,25 +383,27 @@ def _crash_after_response(run: Recovery) -> str:
     if run.is_whiteboard:
         play_move(run.world, acts.Copy(run.leader, run.peers(run.leader)))
     run.wait(lambda: command not in run.waiting)
-    _require(command not in run.waiting, "the leader cannot commit")
-    run.play(f"{run.name(_leader(run))} copies the entry, commits it, and responds")
-    return crash_leader(run, command)
+    require(command not in run.waiting, "the leader cannot commit")
+    run.play(f"{run.name(current_leader(run))} copies the entry, commits it, and responds")
+    return _crash_leader(run, command)
 
 
 def _miss_write(run: Recovery) -> str:
     _uncopied_write(run)
-    follower = _followers(run)[-1]
-    _crash(run, [follower])
+    follower = running_followers(run)[-1]
+    crash(run, [follower])
     run.settle()
     run.play(f"{run.name(follower)} restarts", acts.Restart(follower))
     run.settle()
     hosts = run.world.hosts
-    has_all = hosts[follower].server.log.last_index == hosts[_leader(run)].server.log.last_index
+    has_all = (
+        hosts[follower].server.log.last_index == hosts[current_leader(run)].server.log.last_index
+    )
     return f"{run.name(follower)} has {'caught up' if has_all else 'not caught up yet'}."
 
 
 def _duplicate_request(run: Recovery) -> None:
-    client = run.send(next_request(run.world, _leader(run)))
+    client = run.send(next_request(run.world, current_leader(run)))
     if request := _await_flight(run, lambda flight: flight.source == client):
         text = f"the network duplicates a request of {run.name(client)}"
         run.play(text, acts.Duplicate(selector_of(request)))
@@ -371,7 +412,7 @@ def _duplicate_request(run: Recovery) -> None:
 
 def _late_entries(run: Recovery) -> str:
     run.elect()
-    _leader(run)
+    current_leader(run)
     run.write()
     peers = run.peers(run.leader)
     late = _intercept(run, lambda f: f.target in peers and bool(getattr(f.message, "entries", ())))
@@ -382,13 +423,13 @@ def send_snapshot(run: Recovery) -> Flight:
     """Stop when a snapshot is on its way. If no follower needs one, a follower first misses an entry."""
     _end_faults(run)
     run.elect()
-    leader, hosts = _leader(run), run.world.hosts
-    follower = _followers(run)[-1]
+    leader, hosts = current_leader(run), run.world.hosts
+    follower = running_followers(run)[-1]
     if hosts[follower].server.log.last_index >= hosts[leader].server.log.snapshot_index:
-        _crash(run, [follower])
+        crash(run, [follower])
         _write(run)
-        compact = acts.Compact(_leader(run))
-        _require(not compact.why_not(run.world), "the leader has no entry for a new snapshot")
+        compact = acts.Compact(current_leader(run))
+        require(not compact.why_not(run.world), "the leader has no entry for a new snapshot")
         run.play(f"{run.name(run.leader)} takes a snapshot", compact)
         run.play(f"{run.name(follower)} restarts", acts.Restart(follower))
         run.merge_scenes(
@@ -418,7 +459,7 @@ def _prepare_change(run: Recovery) -> set[int]:
     repair = "The faults end. " if run.texts else ""
     for _ in range(2):  # An earlier change can remove the leader.
         run.elect()
-        leader = _leader(run)
+        leader = current_leader(run)
         if run.world.hosts[leader].server.log.last_term != run.term(leader):
             run.write()
         server = run.world.hosts[leader].server
@@ -428,7 +469,7 @@ def _prepare_change(run: Recovery) -> set[int]:
     run.merge_scenes(
         f"{repair}A leader must first commit in its term, and finish any earlier change."
     )
-    return {*run.members(_leader(run)).voters}
+    return {*run.members(current_leader(run)).voters}
 
 
 def _change_members(run: Recovery, voters: set[int], change: str) -> str:
@@ -450,21 +491,21 @@ def _add_server(run: Recovery) -> str:
     spare = [server for server, host in hosts.items() if host.is_up and server not in voters]
     if not spare:
         obstacle = acts.CreateServer().why_not(run.world)
-        _require(not obstacle, obstacle)
+        require(not obstacle, obstacle)
         spare.append(play_move(run.world, acts.CreateServer()).part)
     return _change_members(run, {*voters, spare[0]}, f"add {run.name(spare[0])}")
 
 
 def _remove_server(run: Recovery, *, is_leader: bool) -> str:
     voters = _prepare_change(run)
-    _require(len(voters) > 1, "a cluster needs at least one voter")
+    require(len(voters) > 1, "a cluster needs at least one voter")
     server = run.leader if is_leader else max(voters - {run.leader})
     change = f"remove {'itself' if is_leader else run.name(server)}"
     return _change_members(run, voters - {server}, change)
 
 
 FAULTS = (
-    Incident("Leader crashes", "the leader crashes", crash_leader, "dies fails"),
+    Incident("Leader crashes", "the leader crashes", _crash_leader, "dies fails"),
     Incident("Follower crashes", "a follower crashes", _crash_follower, "dies fails"),
     Incident("Majority crashes", "a majority crashes", _crash_majority, "dies fails quorum"),
     Incident(
@@ -488,7 +529,7 @@ FAULTS = (
     Incident(
         "Two candidates at once",
         "two servers time out at once",
-        _two_candidates,
+        two_candidates,
         "tie split vote election",
     ),
     Incident(

@@ -1,20 +1,21 @@
 """Continue a run until the cluster has a leader and its clients have responses, or until it is stuck.
 
 With the clock, timers cause the elections and retries. On the whiteboard, they are the moves that a timer would
-cause. All outcomes are read from the last state, because the servers can have bugs or changed rules.
+cause.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 
-from raftviz.core.explain.receipts import entries_with, receipt_for, receipts_at, rival_receipts
+from raftviz.core.explain.receipts import entries_with
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.possible_moves import next_request, reachable, whole_copy
 from raftviz.core.sim.actions.targets import held_flights, leader_of, selector_of
 from raftviz.core.sim.history import Moment
-from raftviz.raft.log import Command
+from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse
-from raftviz.raft.quorum import Configuration, is_quorum, majority_text
+from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.server import Leader
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import moment_of, run_to
@@ -29,8 +30,10 @@ class Recovery(SceneRun):
 
     def __init__(self, start: Moment) -> None:
         super().__init__(start)
-        self._commands = self.waiting
+        self.commands = self.waiting
         """The requests whose results the outcome gives."""
+        self.at_risk: tuple[Command, Entry] | None = None
+        """A command with its entry in the log of a leader that has crashed."""
 
     @property
     def waiting(self) -> list[Command]:
@@ -75,7 +78,11 @@ class Recovery(SceneRun):
         """Return the servers whose logs contain a command."""
         return [server for server, host in self.world.hosts.items() if entries_with(command, host)]
 
-    def _reaches_majority(self, server: int) -> bool:
+    def stored_by(self, server: int) -> list[Command]:
+        """Return the waiting commands that the log of a server contains."""
+        return [command for command in self.waiting if server in self.holders(command)]
+
+    def reaches_majority(self, server: int) -> bool:
         """Return whether a server and its ``peers`` are a majority of its configuration."""
         return is_quorum((server, *self.peers(server)), self.members(server))
 
@@ -83,7 +90,7 @@ class Recovery(SceneRun):
     def working_leader(self) -> int:
         """The leader, if it reaches a majority and no server with a higher term. Otherwise 0."""
         leader = self.leader
-        if not (leader and self._reaches_majority(leader)):
+        if not (leader and self.reaches_majority(leader)):
             return 0
         is_stale = any(self.term(peer) > self.term(leader) for peer in self.peers(leader))
         return 0 if is_stale else leader
@@ -104,18 +111,22 @@ class Recovery(SceneRun):
     def send(self, request: acts.Action) -> int:
         """Let a client send a request whose result belongs to the outcome, and return the client."""
         client = perform(self.world, request).part
-        self._commands += [command for command in self.waiting if command.client == client]
+        self.commands += [command for command in self.waiting if command.client == client]
         return client
 
-    def write(self) -> None:
-        """Let a client send a new command to the leader, if there is one."""
-        if leader := self.leader:
+    def write(self, leader: int = 0, passenger: str = "") -> None:
+        """Let a client send a new command to this leader, or else to the current one, if there is one."""
+        if leader := leader or self.leader:
             hosts = self.world.hosts
             log = hosts[leader].server.log
-            client = self.send(next_request(self.world, leader))
+            has_seats = self.world.cluster.options.machine == "seats"
+            request = next_request(self.world, leader)
+            if passenger and has_seats:
+                request = with_own_client(acts.Request(f"book {passenger}", leader), self.world)
+            client = self.send(request)
             self.wait(lambda: hosts[leader].server.log is not log, 1)
             self.world.finish_move()
-            verb = "books at" if self.world.cluster.options.machine == "seats" else "writes to"
+            verb = "books at" if has_seats else "writes to"
             self.play(f"{self.name(client)} {verb} {self.name(leader)}")
 
     def campaign(self, server: int) -> None:
@@ -135,7 +146,7 @@ class Recovery(SceneRun):
             self._play_elections()
 
     def _play_elections(self) -> None:
-        able = [*filter(self._reaches_majority, self.running)]
+        able = [*filter(self.reaches_majority, self.running)]
         if not self.is_whiteboard:
             self.wait(lambda: self.working_leader, _MOST_ROUNDS if able else 1.2)
         elif able:
@@ -234,47 +245,3 @@ class Recovery(SceneRun):
             else:
                 self.wait(lambda: not any(c in waiting for c in self.waiting), 4 * _MOST_ROUNDS)
                 self.play(f"{clients} must wait for a response, and ask again if none comes")
-
-    def outcome(self) -> str:
-        """Say who leads, and what became of the requests."""
-        return " ".join([self._leadership(), *self._results()])
-
-    def _leadership(self) -> str:
-        if leader := self.working_leader:
-            stale = [at for at in self.running if at != leader and self.has_role(at, Leader)]
-            unaware = f", but this news has not reached {self.names(stale)}" if stale else ""
-            return f"{self.name(leader)} leads{unaware}."
-        if not self.running:
-            return "No voter is running."
-        if any(map(self._reaches_majority, self.running)):
-            return "No leader has a majority yet."
-        needed = majority_text(self.members(self.leader or self.running[0]))
-        return f"No server reaches a majority, which needs {needed} servers."
-
-    def _results(self) -> Iterator[str]:
-        now = moment_of(self.world)
-        if broken := [r for r in (*receipts_at(now), *rival_receipts(now)) if r.is_broken]:
-            yield f"The response “{broken[0].text}” does not hold."
-        by_result: dict[tuple[str, str], list[str]] = {}
-        for command in self._commands:
-            by_result.setdefault(self._result(now, command), []).append(self.name(command.client))
-        for (singular, plural), clients in by_result.items():
-            yield f"{listed(clients)} {plural if clients[1:] else singular}."
-        if not (broken or by_result) and any(receipt.entry for receipt in receipts_at(now)):
-            yield "No confirmed request is lost."
-
-    def _result(self, now: Moment, command: Command) -> tuple[str, str]:
-        """Return what became of a request, as the predicate for one client and for several."""
-        if command in self.waiting:
-            return "still waits", "still wait"
-        receipt = receipt_for(now, command)
-        words = f"the response “{receipt.text}”" if receipt else "an error"
-        if receipt and receipt.passenger:
-            host = max(self.world.hosts.values(), key=lambda host: host.server.last_applied)
-            seats, skipped = self.executions(command, host)
-            words = "a ticket"
-            if seats > 1:
-                words = f"{seats} seats, because these servers, unlike Raft, execute the repetition"
-            elif skipped:
-                words = "one seat, because the repeated booking is skipped"
-        return f"has {words}", f"each have {words}"

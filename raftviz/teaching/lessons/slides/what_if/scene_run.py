@@ -20,6 +20,7 @@ class SceneRun:
     """Continues the position ``start``, whose own run does not change."""
 
     def __init__(self, start: Moment) -> None:
+        self.start = start
         self.checker = checked_past(start)
         self.world = World.at(self.checker.history, time_us=start.time_us, watcher=self.checker)
         self.is_whiteboard = start.network.is_whiteboard

@@ -31,6 +31,7 @@ from raftviz.ui.teaching.classes.what_if.other_runs import (
     named_server_offers,
     other_size,
     shows_sliders,
+    typed_offer,
 )
 
 NO_CLUSTER = "This slide has no cluster on which you could try something."
@@ -140,7 +141,8 @@ class WhatIfBar(QWidget):
     @guarded
     def _offer(self, offers: Sequence[WhatIfOffer]) -> None:
         if self._is_used:
-            card = ChoiceCard(offers, OfferSearch(self._questions), self.window())
+            search = OfferSearch(self._questions, partial(typed_offer, self._context, self._show))
+            card = ChoiceCard(offers, search, self.window())
             card.changed.connect(self._fit_choices)
             card.finished.connect(self._end_choice)
             self._show_choices(card)

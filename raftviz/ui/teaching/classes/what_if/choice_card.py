@@ -15,7 +15,7 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
 from raftviz.ui.teaching.lessons.page_zoom import scales_from
 
-HINT = "Type a digit, or words to search."
+HINT = "Type a digit, or the question."
 IMPOSSIBLE = "“{}” is not possible here."
 NOTHING_FOUND = "raftviz has no such rule, and this slide has no such message or action."
 ONLY_SIMILAR = "No choice has all these words. These are similar:"
@@ -24,7 +24,7 @@ _DIGITS = "123456789"
 _KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)
 _OF_COMMANDS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier
 _MARGIN, _GAP = 8, 4
-_MOST_LETTERS = 120
+_MOST_LETTERS = 160
 _PAUSE_MS, _GLANCE_MS = 250, 150
 
 _BEFORE_NUMBER = re.compile(r"([-:/#=( ]|(^|[-( ])[Ss])$")

@@ -18,19 +18,35 @@ _DEPTH = 4
 
 
 class OfferSearch:
-    """Searches the choices that ``questions`` lead to. It reads them at the first search."""
+    """Searches the choices that ``questions`` lead to. It reads them at the first search.
 
-    def __init__(self, questions: Callable[[], Sequence[WhatIfOffer]]) -> None:
-        self._questions = questions
+    ``compose`` can make a new choice from the typed words. It also returns whether it has used them all.
+    """
+
+    def __init__(
+        self,
+        questions: Callable[[], Sequence[WhatIfOffer]],
+        compose: Callable[[str], tuple[WhatIfOffer, bool] | None] = lambda _: None,
+    ) -> None:
+        self._questions, self._compose = questions, compose
         self._offers: dict[str, WhatIfOffer] = {}
         self._words: dict[str, str] = {}
         self._index: PassageIndex | None = None
 
     def find(self, typed: str) -> tuple[list[WhatIfOffer], bool]:
         """Return the best choices, and whether one of them has all typed words or their synonyms."""
+        found, is_exact = self._find_listed(typed)
+        if composition := self._compose(typed):
+            offer, is_complete = composition
+            found = [other for other in found if _meaning(other.title) != _meaning(offer.title)]
+            found.insert(1 if is_exact and not is_complete else 0, offer)
+            is_exact |= is_complete
+        return found[:_MOST_RESULTS], is_exact
+
+    def _find_listed(self, typed: str) -> tuple[list[WhatIfOffer], bool]:
         if not self._offers:
             self._read()
-        wanted = without_fillers(split_words(typed))
+        wanted = _meaning(typed)
         # The index knows only whole words, but the teacher may not have finished a word.
         literal = [
             title
@@ -61,6 +77,10 @@ class OfferSearch:
                 Passage("What if", title, title, title, unshown=offer.keywords)
                 for title, offer in self._offers.items()
             )
+
+
+def _meaning(text: str) -> list[str]:
+    return without_fillers(split_words(text))
 
 
 def _flattened(offers: Sequence[WhatIfOffer], label: str, depth: int) -> Iterator[WhatIfOffer]:

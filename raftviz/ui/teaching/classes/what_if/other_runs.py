@@ -13,15 +13,17 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import (
+    SIZES,
     current_settings,
     fresh_cluster,
     size_sentence,
 )
+from raftviz.teaching.lessons.slides.what_if.incident_steps import server_incidents
 from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncidentError, Incident
 from raftviz.teaching.lessons.slides.what_if.lost_message import MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import SentMessage, losable_messages
-from raftviz.teaching.lessons.slides.what_if.server_incidents import server_incidents
+from raftviz.teaching.lessons.slides.what_if.typed_incident import typed_incident
 from raftviz.tools.experiments.sweep import run_story
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.slide_show import SlideShow
@@ -31,9 +33,6 @@ from raftviz.ui.teaching.classes.what_if.story import WhatIfStory
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 
 NO_MESSAGE = "No message can be lost, because no server can reach another one."
-
-_SIZES = ("One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
-"""The digit of each choice is its number of servers."""
 
 _MOST_KINDS = 6
 
@@ -47,7 +46,7 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
     """Offer clusters of one to nine servers."""
     sizes = [
         WhatIfOffer(word, partial(_show_cluster, context, show, servers))
-        for servers, word in enumerate(_SIZES, 1)
+        for servers, word in enumerate(SIZES, 1)
     ]
     return WhatIfOffer("Cluster size…", lambda: sizes, keywords="only number of servers")
 
@@ -148,12 +147,23 @@ def named_server_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffe
     ]
 
 
+def typed_offer(
+    context: AppContext, show: SlideShow, typed: str
+) -> tuple[WhatIfOffer, bool] | None:
+    """Return the incident that a sentence describes, and whether all its words were understood."""
+    if found := typed_incident(typed, context.session.session.moment):
+        return incident_offers(context, show, [found.incident])[0], found.is_complete
+    return None
+
+
 def _position(context: AppContext, show: SlideShow) -> Moment:
     return _stretch(context, show)[0] if shows_sliders(show) else show.detours.position
 
 
 def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> None:
-    recovery, secrecy = Recovery(_position(context, show)), _secrecy(context, show)
+    size = incident.servers
+    start = _fresh_position(context, show, size) if size else _position(context, show)
+    recovery, secrecy = Recovery(start), _secrecy(context, show)
     try:
         outcome = incident.play(recovery)
     except ImpossibleIncidentError as error:
@@ -164,9 +174,13 @@ def _play_incident(context: AppContext, show: SlideShow, incident: Incident) -> 
     show.detours.tell(WhatIfStory(run, recovery.texts[0], outcome), f"What if {incident.clause}?")
 
 
+def _fresh_position(context: AppContext, show: SlideShow, servers: int) -> Moment:
+    now = _stretch(context, show)[0]
+    return fresh_cluster(current_settings(now), servers, is_whiteboard=now.network.is_whiteboard)
+
+
 def _show_cluster(context: AppContext, show: SlideShow, servers: int) -> None:
-    now, secrecy = _stretch(context, show)[0], _secrecy(context, show)
-    fresh = fresh_cluster(current_settings(now), servers, is_whiteboard=now.network.is_whiteboard)
+    fresh, secrecy = _fresh_position(context, show, servers), _secrecy(context, show)
     checker = checked_past(fresh)
     session = Session(checker.history, checker)
     session.restore_cursor(Cursor(session.branch, fresh.count, fresh.time_us))

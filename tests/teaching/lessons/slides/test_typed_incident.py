@@ -1,0 +1,96 @@
+"""A typed question becomes events in a row, and plays on to its outcome."""
+
+from contextlib import suppress
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster
+from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncidentError
+from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
+from raftviz.teaching.lessons.slides.what_if.typed_incident import typed_incident
+from tests.teaching.lessons.slides.test_incidents import BOOKING, end_of
+
+TITLES = {
+    "What if s1 and server 2 both die right now? Is my seat gone?": "S1 and S2 crash",
+    "S3 crashes and comes back": "S3 crashes, then it returns",
+    "S4, S5 cut off": "S4 and S5 are cut off",
+    "Bob's booking only makes it to S2 and S1 dies": "S2 gets the entry, then S1 crashes",
+    "leader dies after Cy books at S2": "Cy books at S2, then the leader crashes",
+    "two followers reboot": "2 followers restart",
+    "reply lost, Bob retries": "A client's response is lost, then Bob asks again",
+    "snapshot lost, S2 times out": "A snapshot is lost, then S2 times out first",
+    "S2 loses its disk": "S2 loses its disk",
+    "S2 takes a snapshot": "S2 takes a snapshot",
+    "I read from the old leader": "A client reads at the old leader",
+    "the network comes back": "The network heals",
+    "6 servers, split 3:3": "The network splits in halves (with 6 servers)",
+    "four servers, two candidates": "Two servers time out at once (with 4 servers)",
+    "four servers, S1 dies": "S1 crashes (with 4 servers)",
+}
+
+
+def outcome(typed: str, now: Moment) -> str:
+    return typed_incident(typed, now).incident.play(Recovery(now))
+
+
+def cluster(servers: int, is_whiteboard: bool) -> Moment:
+    return fresh_cluster(end_of("").history.settings, servers, is_whiteboard=is_whiteboard)
+
+
+@pytest.mark.parametrize(("typed", "title"), TITLES.items())
+def test_the_title_says_what_was_understood(typed: str, title: str) -> None:
+    incident, is_complete = typed_incident(typed, end_of(BOOKING))
+    assert (incident.title, is_complete) == (title, True)
+
+
+@pytest.mark.parametrize(
+    "typed",
+    ["", "?", "S5 never comes back", "no server crashes", "S1 doesn't die", "longest log wins"],
+)
+def test_other_words_are_no_incident(typed: str) -> None:
+    assert typed_incident(typed, end_of(BOOKING)) is None
+
+
+def test_unknown_words_are_not_passed_over() -> None:
+    assert not typed_incident("S1 dies and S2 lies", end_of(BOOKING)).is_complete
+
+
+@pytest.mark.parametrize("is_whiteboard", [False, True])
+@pytest.mark.parametrize(
+    ("typed", "words"),
+    [
+        ("S1 and S2 die, then Cy books", "Cy has a ticket for seat 1."),
+        ("S3 reboots", "still knew its vote for S1"),
+        ("leader dies and comes back", "S1 restarted as a follower."),
+        ("leader is cut off, network heals", "S1 stepped down."),
+        ("entry reaches S2, S1 dies, S5 times out", "The winner lacked Ann's booking"),
+        ("entry reaches S2 and S3, S1 dies, S5 times out", "S5 got too few votes."),
+        ("reply lost, leader dies, Cy books", "Cy has a ticket for seat 2."),
+        (
+            "S5 dies, Cy books, S1 takes a snapshot, S5 is back",
+            "S5 installed the leader's snapshot",
+        ),
+        ("S1, S2 and S3 die, Cy books", "ends before Cy books, because the cluster cannot elect"),
+    ],
+)
+def test_the_outcome_answers_the_question(typed: str, words: str, is_whiteboard: bool) -> None:
+    assert words in outcome(typed, cluster(5, is_whiteboard))
+
+
+def test_an_unknown_server_is_named() -> None:
+    with pytest.raises(ImpossibleIncidentError, match="no server S7"):
+        outcome("S7 dies", end_of(BOOKING))
+
+
+EVENTS = [typed.partition("?")[0] for typed in TITLES if "disk" not in typed]
+
+
+@given(st.lists(st.sampled_from(EVENTS), min_size=1, max_size=4), st.integers(1, 6), st.booleans())
+def test_no_events_break_a_ticket(events: list[str], servers: int, is_whiteboard: bool) -> None:
+    with suppress(ImpossibleIncidentError):
+        assert "does not hold" not in outcome(
+            " then ".join(events), cluster(servers, is_whiteboard)
+        )
