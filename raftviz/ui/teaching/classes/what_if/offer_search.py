@@ -38,6 +38,8 @@ class OfferSearch:
         found, is_exact = self._find_listed(typed)
         if composition := self._compose(typed):
             offer, is_complete = composition
+            if is_complete and not is_exact:
+                return [offer], True
             found = [other for other in found if _meaning(other.title) != _meaning(offer.title)]
             found.insert(1 if is_exact and not is_complete else 0, offer)
             is_exact |= is_complete
