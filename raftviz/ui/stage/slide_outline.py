@@ -58,7 +58,11 @@ def slide_outline(
     ring = _ring_outline(states, has_bystanders=_are_bystanders(states, sentences))
     tables = [logs_table(outlined(frame.state, ring), frame.subject, selected) for frame in frames]
     has_cards = any(
-        table.you or (table.last_index and not state.moment.secrecy.hides_cards)
+        table.you
+        or (
+            (table.last_index or "voted_for" in state.details)
+            and not state.moment.secrecy.hides_cards
+        )
         for state, table in zip(states, tables, strict=True)
     )
     return SlideOutline(ring, cards_outline(tables), has_cards)

@@ -77,11 +77,12 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
 
 
 def _disputed(table: LogsTable, grid: LogGrid) -> tuple[str, ...]:
-    """Return wordings, the longest first, for the first committed entry in whose place a row has another."""
+    """Return wordings, the longest first, for a committed entry in whose place a row has another."""
     extent = table.extent
     if not table.commit.index or not (extent.conflicts or extent.has_snapshot or table.harm):
         return ()
-    for entry in table.commit.entries_at(grid.indexes):
+    # A client's command says more than a no-op or a configuration.
+    for entry in sorted(table.commit.entries_at(grid.indexes), key=lambda it: not it.command):
         rivals = [row.body.log for row in table.rows if has_rival(row.body.log, entry)]
         if not rivals:
             continue

@@ -45,10 +45,11 @@ def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable
 
 
 def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
-    """Return both endings without the votes and the state machines, unless these show the difference."""
+    """Return both endings without the votes, the facts and the state machines, unless these show the difference."""
     pairs = [*zip(yours.rows, rafts.rows, strict=False)]
     has_same_logs = all([*one.body.log] == [*other.body.log] for one, other in pairs)
     has_votes = has_same_logs and any(one.head.vote != other.head.vote for one, other in pairs)
+    has_facts = len({row.facts for pair in pairs for row in pair}) > 1
     has_reads = any(receipt.entry is None for receipt in yours.harm.receipts)
     has_machines = (has_reads or not yours.harm.tiles) and any(
         table.is_machine_topic or table.has_sessions for table in (yours, rafts)
@@ -57,7 +58,11 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
         attrs.evolve(
             table,
             rows=tuple(
-                row if has_votes else replace(row, head=replace(row.head, vote=""))
+                replace(
+                    row,
+                    head=row.head if has_votes else replace(row.head, vote=""),
+                    facts=row.facts if has_facts else (),
+                )
                 for row in table.rows
             ),
             machine_title=table.machine_title if has_machines else "",

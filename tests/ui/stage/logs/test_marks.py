@@ -5,6 +5,8 @@ import pytest
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -29,7 +31,7 @@ from raftviz.ui.stage.logs.pieces import (
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
-from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
+from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board, play
 from tests.core.sim.worlds import a_world
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.logs.tables import moments, now, pieces, repair, starting_with, table_at
@@ -102,6 +104,17 @@ def test_of_two_tickets_for_one_seat_only_the_lost_one_is_torn():
 def test_the_bracket_names_a_committed_entry_that_no_row_has_any_more():
     texts = [piece.look.text for piece in drawn(after(RESOLD, SEATS), TextLook)]
     assert "Ann was committed as #1" in texts
+
+
+def test_the_bracket_names_a_booking_rather_than_a_no_op():
+    moves = (
+        'whiteboard on; elect S1 with S2; request "book Ann" to S1; elect S3; elect S3 with S2; '
+        'request "book Bob" to S3; copy S3 -> S2'
+    )
+    session = play(Session.of_scenario(parse_scenario("raft 1\ncluster 3 machine=seats")), moves)
+    table = logs_table(still_frame(session.moment, ()).state, NO_SUBJECT)
+    texts = {piece.look.text for piece in drawn(table, BracketLook | TextLook)}
+    assert texts & {"committed, with Bob as #2", "Bob is committed"}
 
 
 def test_the_bracket_names_the_passenger_whose_place_a_row_disputes():

@@ -111,6 +111,13 @@ def test_what_is_safe_names_the_passengers(person: Person) -> None:
     assert person.window.controller.caption == "Ann's booking is safe. Bob's booking can be lost."
 
 
+@pytest.mark.usefixtures("shipped", "one_screen")
+def test_the_cards_with_the_votes_stay_in_a_what_if(person: Person) -> None:
+    present(person, "class-of-45-minutes", 2)
+    ask(person, "A certain server…", "S3…", "S3 restarts")
+    assert person.window.stage.logs.isVisible()
+
+
 def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> None:
     present(person, "figure-8", 0, 2).detours.offer_actions()
     assert not offered(person.window)

@@ -50,6 +50,15 @@ def test_a_hall_sees_the_votes_only_if_the_logs_are_alike(other, has_votes):
     assert any(row.head.vote for row in yours.rows) == has_votes
 
 
+@pytest.mark.parametrize(("voters", "has_facts"), [("S1 S2 S3", False), ("S1 S2 S4", True)])
+def test_a_hall_sees_the_voters_only_if_they_differ(voters, has_facts):
+    moves = COMMITTED + "; members {}; copy S1 -> S2 S3 S4 S5 but lose response"
+    yours, _ = hall_tables(
+        *harm_tables(board(moves.format("S1 S2 S3")), board(moves.format(voters)))
+    )
+    assert any(row.facts for row in yours.rows) == has_facts
+
+
 @pytest.mark.usefixtures("qapp")
 def test_short_logs_get_low_cards_so_that_a_hall_sees_larger_text():
     tables = hall_tables(*harm_tables(board(COMMITTED, "5"), board(COMMITTED, "5")))
