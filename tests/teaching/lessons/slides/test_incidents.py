@@ -152,7 +152,11 @@ def test_a_snapshot_can_be_lost_before_any_follower_needs_one() -> None:
     ("moves", "title", "words"),
     [
         ("copy S1 -> S2; crash S1", "S2 times out first", "S2 leads. Bob has one seat"),
-        ("copy S1 -> S2 S3; crash S1", "S5 times out first", "S5 got too few votes. S2 leads."),
+        (
+            "copy S1 -> S2 S3; crash S1",
+            "S5 times out first",
+            "S5 got too few votes. S4 and S5 caught up. S2 leads.",
+        ),
         ("crash S1; elect S2 with S3 S4", "S5 times out first", "S5 won its election."),
         ("partition S4 S5", "S3 crashes", "Bob still waits."),
         ("partition S4 S5", "S3 is cut off", "Bob still waits."),

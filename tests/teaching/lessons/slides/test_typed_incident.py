@@ -19,6 +19,13 @@ TITLES = {
     "S4, S5 cut off": "S4 and S5 are cut off",
     "Bob's booking only makes it to S2 and S1 dies": "S2 gets the entry, then S1 crashes",
     "leader dies after Cy books at S2": "Cy books at S2, then the leader crashes",
+    "only the cable between S1 and S3 is broken": "S1 and S3 lose their link",
+    "S4 gets Bob's booking too": "S4 gets the entry",
+    "S3 asks S2 for its vote": "S3 asks for votes",
+    "S1 freezes, then carries on": "S1 pauses, then it returns",
+    "three of the five servers fail": "3 followers crash",
+    "the crashed servers come back": "The crashed servers return",
+    "kill the candidate": "The candidate crashes",
     "two followers reboot": "2 followers restart",
     "reply lost, Bob retries": "A client's response is lost, then Bob asks again",
     "snapshot lost, S2 times out": "A snapshot is lost, then S2 times out first",
@@ -63,6 +70,8 @@ def test_unknown_words_are_not_passed_over() -> None:
     ("typed", "words"),
     [
         ("S1 and S2 die, then Cy books", "Cy has a ticket for seat 1."),
+        ("S1 can't reach S3", "S3 won its election. Then S1 won"),
+        ("S1 freezes and wakes up", "S1 stepped down."),
         ("S3 reboots", "still knew its vote for S1"),
         ("leader dies and comes back", "S1 restarted as a follower."),
         ("leader is cut off, network heals", "S1 stepped down."),
@@ -78,6 +87,22 @@ def test_unknown_words_are_not_passed_over() -> None:
 )
 def test_the_outcome_answers_the_question(typed: str, words: str, is_whiteboard: bool) -> None:
     assert words in outcome(typed, cluster(5, is_whiteboard))
+
+
+def test_a_restarted_server_gives_no_second_vote() -> None:
+    now = end_of("whiteboard on\nelect S5 with S4\nelect S1 with S2 S3")
+    assert "S5 got too few votes. S1 leads." in outcome("S3 reboots, then S5 asks", now)
+
+
+def test_the_outcome_names_the_followers_and_tickets_that_were_in_doubt() -> None:
+    now = end_of(f"{BOOKING}copy S1 -> S2 S3")
+    assert outcome("S1 and S2 die", now) == "S4 and S5 caught up. S3 leads. Bob keeps the seat."
+
+
+def test_heartbeats_get_no_scene_of_their_own() -> None:
+    run = Recovery(cluster(3, True))
+    typed_incident("S1 dies", run.start).incident.play(run)
+    assert run.texts == ["S1 crashes.", "After a timeout, S2 wins an election."]
 
 
 def test_an_unknown_server_is_named() -> None:

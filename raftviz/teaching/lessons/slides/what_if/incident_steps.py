@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.possible_moves import whole_copy
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import capitalized
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.state_machine import passenger_of
 from raftviz.teaching.lessons.slides.what_if import incidents
 from raftviz.teaching.lessons.slides.what_if.incidents import (
@@ -183,7 +183,11 @@ def _time_out(run: Recovery, servers: list[int]) -> str:
     if not run.is_whiteboard:
         term = run.term(server)
         run.wait(lambda: run.working_leader or run.term(server) > term, 0.6)
-    has_won = run.has_role(server, Leader)
+    return _election_result(run, server)
+
+
+def _election_result(run: Recovery, server: int) -> str:
+    name, has_won = run.name(server), run.has_role(server, Leader)
     return f"{name} won its election." if has_won else f"{name} got too few votes."
 
 
@@ -193,6 +197,39 @@ def _cut_off(run: Recovery, servers: list[int]) -> None:
     partition = acts.Partition((tuple(servers), *filter(None, groups)))
     if not partition.why_not(run.world):
         run.play(f"a partition separates {run.names(servers)} from the others", partition)
+
+
+def _cut_link(run: Recovery, servers: list[int]) -> str:
+    require(len(servers) == 2, "a link has two ends")
+    first, second = servers
+    _play(run, f"the link between {run.names(servers)} breaks", acts.Cut(first, second, both=True))
+    leader = run.leader
+    follower = first if second == leader else second
+    if leader not in servers or follower not in run.running or run.has_role(follower, Leader):
+        return ""
+    result = _time_out(run, [follower])
+    if run.leader == follower:
+        if run.is_whiteboard:
+            run.campaign(leader)
+        run.wait(lambda: not run.has_role(leader, Leader), 1)
+        run.extend_scene()
+        if not run.has_role(leader, Leader):  # Now the old leader misses the heartbeats.
+            result += f" Then {_time_out(run, [leader])}"
+    return f"Without heartbeats, {result}"
+
+
+def _ask_for_votes(run: Recovery, servers: list[int]) -> str:
+    """Let a candidate ask again in its term. Another server starts an election."""
+    candidate, peers = servers[0], run.peers(servers[0])
+    if servers[1:] or not (run.is_whiteboard and peers and run.has_role(candidate, Candidate)):
+        return _time_out(run, servers)
+    _play(run, f"{run.name(candidate)} asks for votes", acts.ReachVoters(candidate, peers))
+    return _election_result(run, candidate)
+
+
+def _pause(run: Recovery, servers: list[int]) -> None:
+    verb = "pause" if servers[1:] else "pauses"
+    _play(run, f"{run.names(servers)} {verb}", *map(acts.Pause, servers))
 
 
 def _compact(run: Recovery, servers: list[int]) -> None:
@@ -223,6 +260,9 @@ RETURN = ServerEvent("returns", "return", _return)
 WIPE = ServerEvent("loses its disk", "lose their disks", _wipe)
 TIMEOUT = ServerEvent("times out first", "time out at once", _time_out)
 CUT_OFF = ServerEvent("is cut off", "are cut off", _cut_off)
+CUT_LINK = ServerEvent("loses a link", "lose their link", _cut_link)
+VOTE_REQUEST = ServerEvent("asks for votes", "ask for votes", _ask_for_votes)
+PAUSE = ServerEvent("pauses", "pause", _pause)
 SNAPSHOT = ServerEvent("takes a snapshot", "take snapshots", _compact)
 COPY = ServerEvent("gets the entry", "get the entry", _receive_entry)
 

@@ -3,7 +3,7 @@
 They are read from the simulated states, because the servers can have bugs or changed rules.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from raftviz.core.explain.receipts import receipt_for, receipts_at, rival_receipts
 from raftviz.core.sim.events import Delivered
@@ -42,10 +42,26 @@ def _adaptations(run: Recovery) -> Iterator[str]:
         yield f"{run.names(deposed)} stepped down."
     if installed:
         yield f"{run.names(installed)} installed the leader's snapshot."
+    elif not run.commands and (updated := _updated_followers(run)):
+        yield f"{run.names(updated)} caught up."
     if (leader := run.working_leader) and run.world.hosts[leader].server.log.configurations:
         members = run.members(leader)
         if not members.outgoing and members.voters[1:]:
             yield f"The voters are {run.names(members.voters)}."
+
+
+def _updated_followers(run: Recovery) -> list[int]:
+    """Return the followers that lacked entries of the final leader at the start, and now have its log."""
+    before, hosts, leader = run.start.state.hosts, run.world.hosts, run.working_leader
+    if leader not in before:
+        return []
+
+    def has_log(states: Mapping[int, Host], server: int) -> bool:
+        log, wanted = states[server].server.log, states[leader].server.log
+        return log.term_at(wanted.last_index) == wanted.last_term
+
+    peers = (peer for peer in run.peers(leader) if peer in before)
+    return [peer for peer in peers if has_log(hosts, peer) and not has_log(before, peer)]
 
 
 def _leadership(run: Recovery) -> str:
@@ -71,7 +87,11 @@ def _results(run: Recovery) -> Iterator[str]:
     for (singular, plural), clients in by_result.items():
         yield f"{listed(clients)} {plural if clients[1:] else singular}."
     if not (broken or by_result) and any(receipt.entry for receipt in receipts_at(now)):
-        yield "No confirmed request is lost."
+        holders = sorted({receipt.passenger for receipt in receipts_at(now)} - {""})
+        if 0 < len(holders) <= _MOST_SEATS:
+            yield f"{listed(holders)} {'keep their seats' if holders[1:] else 'keeps the seat'}."
+        else:
+            yield "No confirmed request is lost."
 
 
 def _result(run: Recovery, now: Moment, command: Command) -> tuple[str, str]:

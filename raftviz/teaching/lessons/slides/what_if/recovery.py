@@ -177,8 +177,11 @@ class Recovery(SceneRun):
         if followers := reachable(self.world, acts.Copy, leader):
             play_move(self.world, whole_copy(self.world, leader, followers))
 
-    def replicate(self) -> None:
-        """Let the leader copy its log and its commitIndex. Each configuration gets a scene of its own."""
+    def replicate(self, *, is_routine: bool = False) -> None:
+        """Let the leader copy its log and its commitIndex. Each configuration gets a scene of its own.
+
+        Mere heartbeats, and a copy that ``is_routine``, join the previous scene. So the outcome comes sooner.
+        """
         for _ in range(_MOST_ROUNDS):
             if not (leader := self.leader):
                 return
@@ -190,7 +193,10 @@ class Recovery(SceneRun):
                 verb = "copies its log to" if copies else "sends heartbeats to"
                 receivers = self.names(copies or peers)
                 deed = f"{verb} {receivers}" if peers else "reaches no other server"
-                self.play(f"{self.name(leader)} {deed}")
+                if self.texts and peers and (is_routine or not copies):
+                    self.extend_scene()
+                else:
+                    self.play(f"{self.name(leader)} {deed}")
                 return
             lists = "the old and the new voters" if following.outgoing else "only the new voters"
             self.play(f"{self.name(leader)} copies its log, and then appends an entry with {lists}")
@@ -241,7 +247,7 @@ class Recovery(SceneRun):
                 self.play(
                     f"without a response, {clients} {verb} again, at {self.name(leader)}", *retries
                 )
-                self.replicate()
+                self.replicate(is_routine=True)
             else:
                 self.wait(lambda: not any(c in waiting for c in self.waiting), 4 * _MOST_ROUNDS)
                 self.play(f"{clients} must wait for a response, and ask again if none comes")

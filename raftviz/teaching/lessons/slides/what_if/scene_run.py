@@ -41,6 +41,10 @@ class SceneRun:
             self.texts.append(text if is_told else f"{capitalized(opening)}.")
             self._moments.append(after)
 
+    def extend_scene(self) -> None:
+        """Add the events since the last scene to this scene."""
+        self._moments[-1] = moment_of(self.world)
+
     def merge_scenes(self, text: str) -> None:
         """If there are several scenes so far, make them one."""
         if self.texts[1:]:

@@ -9,61 +9,71 @@ from functools import partial
 from typing import NamedTuple
 
 from raftviz.core.sim.history import Moment
-from raftviz.raft.addresses import standard_name
-from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
-from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.slides.what_if import incident_steps as steps
-from raftviz.teaching.lessons.slides.what_if import incidents
-from raftviz.teaching.lessons.slides.what_if.fresh_cluster import SIZES
 from raftviz.teaching.lessons.slides.what_if.incident_steps import IncidentStep, NamedServers
-from raftviz.teaching.lessons.slides.what_if.incidents import Incident, require
-from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
+from raftviz.teaching.lessons.slides.what_if.incidents import Incident
+from raftviz.teaching.lessons.slides.what_if.server_phrases import (
+    NUMBER,
+    NUMBERS,
+    SERVER,
+    SERVERS,
+    named_servers,
+)
 
 _FILLERS = (
     "what if the a an is are was were has have had be gets? got just right now also too both so "
-    "first suddenly immediately only later meanwhile there with its their his her my s really"
+    "first suddenly immediately only later meanwhile there with its their his her my s really still instead"
 )
 """The patterns below match a sentence without these words."""
 
-_NUMBERS = {
-    word.lower(): number for number, size in enumerate(SIZES, 1) for word in (size, str(number))
-}
-_NUMBER = "|".join(_NUMBERS)
-_SERVER = (
-    r"s\d+|(?:old |new |next )?leader|everyone|everybody|all(?: servers| nodes| followers)?"
-    rf"|(?:(?:{_NUMBER}|another) )?(?:more |other )?(?:follower|server|node)s?"
-)
-_SERVERS = rf"(?:{_SERVER})(?: and (?:{_SERVER})| s\d+)*"
 _BACK = r"(?:c[oa]mes? )?back(?: up| online)?|returns?|recovers?|reconnects?"
-_LOST = r"(?:to \w+ )?(?:lost|dropped)"
+_LOST = r"(?:to \w+ )?(?:lost|dropped|never arrives)"
+_BROKEN = r"breaks|broken|cut|fails|(?:goes )?down|dies"
+_LINK = rf"(?:cut )?(?:link|cable|connection) (?:between )?((?:{SERVER}) (?:and |to )?(?:{SERVER}))(?: (?:{_BROKEN}))?"
+_CANNOT_REACH = r"(?:can t|cannot|cant) (?:reach|talk to|hear)"
 
 _SERVER_EVENTS = {
     r"crash(?:es|ed)?|die[sd]?|dead|fail(?:s|ed)?|(?:goes |go |went )?down": steps.CRASH,
     r"(?:restart|reboot)(?:s|ed)?": steps.RESTART,
-    rf"{_BACK}|rejoins?|wakes?(?: up)?": steps.RETURN,
+    rf"{_BACK}|rejoins?|wakes?(?: up)?|resumes?|carries on": steps.RETURN,
     r"los(?:es?|t) (?:disk|data)s?|(?:disks? )?wiped|disks? (?:dies?|fails?|lost)": steps.WIPE,
-    r"time[sd]? ?out(?: at once| at same time)?|(?:starts?|wins?|runs? for) election|wins?|elected"
+    r"time[sd]? ?out(?: at once| at same time)?|(?:starts?|wins?|runs? for) (?:election|leader)|wins?|elected"
     r"|becomes? (?:candidate|leader)": steps.TIMEOUT,
-    r"cut off|isolated|partitioned|disconnect(?:s|ed)?|unreachable": steps.CUT_OFF,
+    r"asks?(?: s\d+)?(?: for)? votes?(?: of s\d+)?|asks(?: s\d+)?(?= and| then|$)": steps.VOTE_REQUEST,
+    r"(?:cut off|isolated|partitioned)(?: from (?:rest|others))?|disconnect(?:s|ed)?|unreachable"
+    rf"|unplugged|on one side|{_CANNOT_REACH} any(?:one|body)": steps.CUT_OFF,
+    r"pause[sd]?|freezes?|frozen|hangs?": steps.PAUSE,
     r"takes? snapshots?|snapshots|compacts?(?: logs?)?": steps.SNAPSHOT,
     r"(?:receives? |stores? )?(?:entry|booking|copy)": steps.COPY,
 }
+_OBJECTS = f"({SERVERS})(?! (?:{'|'.join(_SERVER_EVENTS)}))"
+"""The servers after a verb. In “it reaches S2 and S1 dies”, S1 belongs to the next step."""
+
 _CLIENT_EVENTS = {
-    r"retr(?:y|ies)|asks? again|resends?|repeats?(?: request)?": ("asks again", steps.retry),
-    r"(?:books?|buys?)(?: seat| ticket)?": ("books", steps.write),
+    r"retr(?:y|ies)|(?:asks?|tries|try) again|resends?|repeats?(?: request)?": (
+        "asks again",
+        steps.retry,
+    ),
+    r"(?:books?|buys?|wants?)(?: second| another)? (?:seat|ticket)|books?|sends? booking": (
+        "books",
+        steps.write,
+    ),
     r"writes?": ("writes", steps.write),
     r"reads?": ("reads", steps.read),
 }
 _NETWORK_EVENTS = {
     rf"(?:network|partition|split) (?:{_BACK}|heal(?:s|ed)?|ends)|heal(?: network)?": steps.HEAL,
-    r"(?:network |it )?splits? (?:in hal(?:f|ves)|evenly|(\w+) (?:and )?\1)|network splits": steps.SPLIT,
+    r"(?:network |it )?splits? (?:in hal(?:f|ves)|evenly|(\w+) (?:and )?\1)|network splits(?! s\d)": steps.SPLIT,
     r"(?:two|2) candidates(?: at once)?|tie|split vote": steps.TIE,
     rf"(?:reply|response|answer|ticket) {_LOST}": steps.LOST_RESPONSE,
     rf"snapshot {_LOST}": steps.LOST_SNAPSHOT,
 }
+_NO_EVENT = r"(?:no|not|never|t|nobody|without|while|during)(?: (?!(?:and|then)\b)\w+)*"
+"""A negation, or a description of the position. The “t” is the end of a word such as “doesn't”."""
+
 _ANY_CLIENT = "client|passenger|somebody|someone|user|i|we|you|he|she"
-_COPY_TO = r"(?:\w+ )?(?:entry|booking|it) (?:reach(?:es|ed)|makes it to|copied to)"
+_COPY_TO = r"(?:(?:entry|booking|it) (?:reach(?:es|ed)|makes it to|copied to)|copying to|(?:leader |s\d+ )copies to)"
 
 
 class TypedIncident(NamedTuple):
@@ -77,6 +87,7 @@ def typed_incident(typed: str, now: Moment) -> TypedIncident | None:
     """Return the incident that a question describes, or None. A further question after a “?” is ignored."""
     question = typed.partition("?")[0]
     text = re.sub(r"\bserver (?=\d)", "s", re.sub(r"[,;&+]", " and ", question.lower()))
+    text = re.sub(r"\w+['’]s (?=booking|entry|ticket|reply)", "", text)
     words = (word for word in re.findall(r"\w+", text) if not _is_filler(word))
     text = re.sub(r"\band (?=(and|then)\b)", "", " ".join(words))
     names = {*re.findall(r"\b[A-Z][a-z]+\b", question), *now.naming.clients.values()}
@@ -108,7 +119,7 @@ class _Reader:
         self._names = {
             name.lower(): name
             for name in sorted(names)
-            if not re.fullmatch(f"{_SERVER}|{_ANY_CLIENT}|no|nobody|stale", name.lower())
+            if not re.fullmatch(f"{SERVER}|{_ANY_CLIENT}|no|nobody|stale", name.lower())
         }
         self._subject: NamedServers | None = None
         """The servers of the previous step, which “it” means."""
@@ -119,14 +130,17 @@ class _Reader:
         while self._rest:
             if step := self._server_step() or self._client_step() or self._network_step():
                 yield step
-            elif size := self._take(rf"({_NUMBER}) (?:servers|nodes)"):
-                self.size = _NUMBERS[size[1]]
-            elif not self._take("and|then|but|before|again"):
-                # A negation and a description of the position are no events.
-                self._take(
-                    r"(?:no|not|never|t|nobody|without|while|during)(?: (?!(?:and|then)\b)\w+)*|\w+"
-                )
-                self._subject, self.is_complete = None, False
+            elif size := self._take(rf"({NUMBER}) (?:servers|nodes)"):
+                self.size = NUMBERS[size[1]]
+            elif not self._take("and|then|but|before|again|network splits"):
+                self._skip()
+
+    def _skip(self) -> None:
+        self.is_complete = False
+        if subject := self._take(SERVERS):
+            self._subject = named_servers(subject[0])
+        elif not self._take(_NO_EVENT):
+            self._take(r"\w+")
 
     def _take(self, pattern: str) -> re.Match[str] | None:
         if match := re.match(rf"(?:{pattern})(?: |$)", self._rest):
@@ -134,87 +148,34 @@ class _Reader:
         return match
 
     def _server_step(self) -> IncidentStep | None:
-        # In “it reaches S2 and S1 dies”, S1 belongs to the next step.
-        if match := self._take(f"{_COPY_TO} ({_SERVERS})(?! (?:{'|'.join(_SERVER_EVENTS)}))"):
-            return steps.COPY.of(_servers(match[1]))
-        if match := self._take(rf"(?:crash|kill) ({_SERVER})"):
-            self._subject = _servers(match[1])
+        if match := self._take(f"{_COPY_TO} {_OBJECTS}"):
+            return steps.COPY.of(named_servers(match[1]))
+        if match := self._take(f"{_LINK}|(?:{SERVER}) {_CANNOT_REACH} (?:{SERVER})"):
+            return steps.CUT_LINK.of(named_servers(match[0]))
+        if match := self._take(f"(?:crash|kill) {_OBJECTS}"):
+            self._subject = named_servers(match[1])
             return steps.CRASH.of(self._subject)
         for verb, event in _SERVER_EVENTS.items():
             # In “four servers, S1 dies”, the first words are the size of the cluster.
-            if match := self._take(
-                f"(?!(?:{_NUMBER}) (?:servers|nodes) and)({_SERVERS}) (?:{verb})"
-            ):
-                self._subject = _servers(match[1])
+            if match := self._take(f"(?!(?:{NUMBER}) (?:servers|nodes) and)({SERVERS}) (?:{verb})"):
+                self._subject = named_servers(match[1])
                 return event.of(self._subject)
             if self._subject and self._take(f"(?:and|but|then) (?:it |they )?(?:{verb})"):
-                words = "they" if self._subject.is_plural else "it"
+                pronoun = "they" if self._subject.is_plural else "it"
+                words = pronoun if self.is_complete else self._subject.words
                 return event.of(self._subject._replace(words=words))
         return None
 
     def _client_step(self) -> IncidentStep | None:
         clients = "|".join((_ANY_CLIENT, *map(re.escape, self._names)))
         for pattern, (verb, script) in _CLIENT_EVENTS.items():
-            receiver = f"(?: (?:at |to |from |on )?({_SERVER}))?"
+            receiver = f"(?: (?:at |to |from |on )?({SERVER}))?"
             if match := self._take(f"(?:another |new )?({clients}) (?:{pattern}){receiver}"):
                 name = "" if script is steps.read else self._names.get(match[1], "")
-                servers, self._subject = _servers(match[2]) if match[2] else None, None
+                servers, self._subject = named_servers(match[2]) if match[2] else None, None
                 clause = f"{name or 'a client'} {verb}{f' at {servers.words}' if servers else ''}"
                 return IncidentStep(clause, partial(script, name, servers))
         return None
 
     def _network_step(self) -> IncidentStep | None:
         return next((step for words, step in _NETWORK_EVENTS.items() if self._take(words)), None)
-
-
-def _servers(text: str) -> NamedServers:
-    """Read a list of servers. In one run, it always means the servers that it meant at first."""
-    parts = [*map(_server_group, dict.fromkeys(re.findall(rf"\b(?:{_SERVER})\b", text)))]
-    found: dict[Recovery, list[int]] = {}
-
-    def find(run: Recovery) -> list[int]:
-        if run not in found:
-            found[run] = sorted({server for part in parts for server in part.find(run)})
-        return found[run]
-
-    is_plural = len(parts) > 1 or parts[0].is_plural
-    return NamedServers(listed(part.words for part in parts), find, is_plural)
-
-
-def _server_group(text: str) -> NamedServers:
-    if text[1:].isdecimal():
-        return NamedServers(standard_name(int(text[1:])), partial(_numbered, int(text[1:])))
-    if text.endswith("leader"):
-        finders = {"leader": incidents.current_leader, "old leader": _old_leader}
-        return NamedServers(f"the {text}", lambda run: [finders.get(text, steps.new_leader)(run)])
-    if text in ("followers", "all followers"):
-        return NamedServers("all followers", incidents.running_followers, is_plural=True)
-    if text.startswith(("all", "every", "servers", "nodes")):
-        return NamedServers("all servers", lambda run: [*run.world.hosts], is_plural=True)
-    count = _NUMBERS.get(text.split(maxsplit=1)[0], 1)
-    words = counted(count, "follower") if count > 1 else "a follower"
-    return NamedServers(words, partial(_some_followers, count), count > 1)
-
-
-def _numbered(server: int, run: Recovery) -> list[int]:
-    require(server in run.world.hosts, f"the cluster has no server {standard_name(server)}")
-    return [server]
-
-
-def _some_followers(count: int, run: Recovery) -> list[int]:
-    followers = incidents.running_followers(run)
-    require(len(followers) >= count, "too few followers are running")
-    return followers[-count:]
-
-
-def _old_leader(run: Recovery) -> int:
-    """Return the latest leader before the working one."""
-    if run.leader:
-        run.elect()
-    current = run.working_leader
-    for number in reversed(range(len(run.world.branch))):
-        record = run.world.branch[number]
-        server = getattr(record.before, "server", None)
-        if server and isinstance(server.role, Leader) and record.part != current:
-            return record.part
-    return incidents.current_leader(run)
