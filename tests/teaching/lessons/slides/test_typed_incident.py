@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster
 from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncidentError
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.typed_incident import typed_incident
+from tests.core.sim.whiteboards import board
 from tests.teaching.lessons.slides.test_incidents import BOOKING, end_of
 
 TITLES = {
@@ -25,6 +26,8 @@ TITLES = {
     "S1 freezes, then carries on": "S1 pauses, then it returns",
     "three of the five servers fail": "3 followers crash",
     "the crashed servers come back": "The crashed servers return",
+    "S3 dies, the entry reaches S2": "S3 crashes, then S2 gets the entry",
+    "crash S3, crash S2": "S3 crashes, then S2 crashes",
     "kill the candidate": "The candidate crashes",
     "two followers reboot": "2 followers restart",
     "reply lost, Bob retries": "A client's response is lost, then Bob asks again",
@@ -96,13 +99,26 @@ def test_a_restarted_server_gives_no_second_vote() -> None:
 
 def test_the_outcome_names_the_followers_and_tickets_that_were_in_doubt() -> None:
     now = end_of(f"{BOOKING}copy S1 -> S2 S3")
-    assert outcome("S1 and S2 die", now) == "S4 and S5 caught up. S3 leads. Bob keeps the seat."
+    assert (
+        outcome("S1 and S2 die", now)
+        == "S4 and S5 caught up. S3 leads. Bob keeps the seat. S3 applies entry 1 after its next commit."
+    )
 
 
 def test_heartbeats_get_no_scene_of_their_own() -> None:
     run = Recovery(cluster(3, True))
     typed_incident("S1 dies", run.start).incident.play(run)
     assert run.texts == ["S1 crashes.", "After a timeout, S2 wins an election."]
+
+
+def test_a_client_writes_the_typed_value() -> None:
+    assert "ok: gate=D" in outcome("a client writes gate=D", board("elect S1 with S2 S3").moment)
+
+
+def test_a_candidate_gives_up_in_a_scene_of_its_own() -> None:
+    run = Recovery(end_of("whiteboard on\nelect S5 with S4\nelect S1 with S2 S3"))
+    typed_incident("S5 asks", run.start).incident.play(run)
+    assert run.texts[1].startswith("S1 sends heartbeats")
 
 
 def test_an_unknown_server_is_named() -> None:

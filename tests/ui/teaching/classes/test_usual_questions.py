@@ -113,9 +113,10 @@ def test_what_is_safe_names_the_passengers(person: Person) -> None:
 
 @pytest.mark.usefixtures("shipped", "one_screen")
 def test_the_cards_with_the_votes_stay_in_a_what_if(person: Person) -> None:
-    present(person, "class-of-45-minutes", 2)
+    show = present(person, "class-of-45-minutes", 2)
+    show.open(2, len(show.shown.stops) - 1)
     ask(person, "A certain server…", "S3…", "S3 restarts")
-    assert person.window.stage.logs.isVisible()
+    assert show.cache.outline_of(show.slide, person.session).has_cards
 
 
 def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> None:

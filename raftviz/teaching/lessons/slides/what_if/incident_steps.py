@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import whole_copy
-from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Candidate, Leader
@@ -223,7 +223,13 @@ def _ask_for_votes(run: Recovery, servers: list[int]) -> str:
     candidate, peers = servers[0], run.peers(servers[0])
     if servers[1:] or not (run.is_whiteboard and peers and run.has_role(candidate, Candidate)):
         return _time_out(run, servers)
-    _play(run, f"{run.name(candidate)} asks for votes", acts.ReachVoters(candidate, peers))
+    held = [flight for flight in held_flights(run.world) if flight.source == candidate]
+    requests: list[acts.Action] = [acts.Deliver(selector_of(flight)) for flight in held]
+    _play(
+        run,
+        f"{run.name(candidate)} asks for votes",
+        *requests or [acts.ReachVoters(candidate, peers)],
+    )
     return _election_result(run, candidate)
 
 
@@ -280,11 +286,11 @@ def _receiver(run: Recovery, servers: NamedServers | None) -> int:
     return server
 
 
-def write(passenger: str, servers: NamedServers | None, run: Recovery) -> str:
+def write(command: str, servers: NamedServers | None, run: Recovery) -> str:
     """Let a client send a new command to a server, or else to the leader."""
     server = _receiver(run, servers)
     is_leader = run.has_role(server, Leader)
-    run.write(server if is_leader else incidents.current_leader(run), passenger)
+    run.write(server if is_leader else incidents.current_leader(run), command)
     return (
         ""
         if is_leader

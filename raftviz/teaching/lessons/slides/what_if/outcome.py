@@ -92,6 +92,9 @@ def _results(run: Recovery) -> Iterator[str]:
             yield f"{listed(holders)} {'keep their seats' if holders[1:] else 'keeps the seat'}."
         else:
             yield "No confirmed request is lost."
+        last = max(receipt.entry.index for receipt in receipts_at(now) if receipt.entry)
+        if (leader := run.working_leader) and run.world.hosts[leader].server.commit_index < last:
+            yield f"{run.name(leader)} applies entry {last} after its next commit."
 
 
 def _result(run: Recovery, now: Moment, command: Command) -> tuple[str, str]:

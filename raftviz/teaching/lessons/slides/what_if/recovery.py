@@ -16,7 +16,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.quorum import Configuration, is_quorum
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Follower, Leader
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import moment_of, run_to
 from raftviz.teaching.lessons.slides.what_if.scene_run import SceneRun
@@ -114,15 +114,18 @@ class Recovery(SceneRun):
         self.commands += [command for command in self.waiting if command.client == client]
         return client
 
-    def write(self, leader: int = 0, passenger: str = "") -> None:
-        """Let a client send a new command to this leader, or else to the current one, if there is one."""
+    def write(self, leader: int = 0, command: str = "") -> None:
+        """Let a client send a new command to this leader, or else to the current one, if there is one.
+
+        If the state machine does not know the ``command``, the client sends one that it knows.
+        """
         if leader := leader or self.leader:
             hosts = self.world.hosts
             log = hosts[leader].server.log
             has_seats = self.world.cluster.options.machine == "seats"
             request = next_request(self.world, leader)
-            if passenger and has_seats:
-                request = with_own_client(acts.Request(f"book {passenger}", leader), self.world)
+            if command and hosts[leader].server.replica.machine.knows(command):
+                request = with_own_client(acts.Request(command, leader), self.world)
             client = self.send(request)
             self.wait(lambda: hosts[leader].server.log is not log, 1)
             self.world.finish_move()
@@ -180,20 +183,22 @@ class Recovery(SceneRun):
     def replicate(self, *, is_routine: bool = False) -> None:
         """Let the leader copy its log and its commitIndex. Each configuration gets a scene of its own.
 
-        Mere heartbeats, and a copy that ``is_routine``, join the previous scene. So the outcome comes sooner.
+        Unless a rival gives up, mere heartbeats and a copy that ``is_routine`` join the previous scene.
+        So the outcome comes sooner.
         """
         for _ in range(_MOST_ROUNDS):
             if not (leader := self.leader):
                 return
             members, hosts, peers = self.members(leader), self.world.hosts, self.peers(leader)
             logs = {peer: hosts[peer].server.log for peer in peers}
+            has_rival = not all(self.has_role(peer, Follower) for peer in peers)
             self._replicate_with(leader, members)
             if (following := self.members(leader)) == members:
                 copies = [peer for peer in peers if hosts[peer].server.log != logs[peer]]
                 verb = "copies its log to" if copies else "sends heartbeats to"
                 receivers = self.names(copies or peers)
                 deed = f"{verb} {receivers}" if peers else "reaches no other server"
-                if self.texts and peers and (is_routine or not copies):
+                if self.texts and peers and not has_rival and (is_routine or not copies):
                     self.extend_scene()
                 else:
                     self.play(f"{self.name(leader)} {deed}")

@@ -27,6 +27,7 @@ _FILLERS = (
 )
 """The patterns below match a sentence without these words."""
 
+_ASSIGNMENT = r"\w+=\w+"
 _BACK = r"(?:c[oa]mes? )?back(?: up| online)?|returns?|recovers?|reconnects?"
 _LOST = r"(?:to \w+ )?(?:lost|dropped|never arrives)"
 _BROKEN = r"breaks|broken|cut|fails|(?:goes )?down|dies"
@@ -59,7 +60,7 @@ _CLIENT_EVENTS = {
         "books",
         steps.write,
     ),
-    r"writes?": ("writes", steps.write),
+    rf"writes?(?: {_ASSIGNMENT})?": ("writes", steps.write),
     r"reads?": ("reads", steps.read),
 }
 _NETWORK_EVENTS = {
@@ -88,10 +89,13 @@ def typed_incident(typed: str, now: Moment) -> TypedIncident | None:
     question = typed.partition("?")[0]
     text = re.sub(r"\bserver (?=\d)", "s", re.sub(r"[,;&+]", " and ", question.lower()))
     text = re.sub(r"\w+['’]s (?=booking|entry|ticket|reply)", "", text)
-    words = (word for word in re.findall(r"\w+", text) if not _is_filler(word))
+    words = (word for word in re.findall(f"{_ASSIGNMENT}|\\w+", text) if not _is_filler(word))
     text = re.sub(r"\band (?=(and|then)\b)", "", " ".join(words))
     names = {*re.findall(r"\b[A-Z][a-z]+\b", question), *now.naming.clients.values()}
-    reader = _Reader(" then ".join(reversed(re.split(" (?:after|when) ", text))), names)
+    assignments = {found.lower(): found for found in re.findall(_ASSIGNMENT, question)}
+    reader = _Reader(
+        " then ".join(reversed(re.split(" (?:after|when) ", text))), names, assignments
+    )
     found = [*reader.read()]
     if not found:
         return None
@@ -114,8 +118,9 @@ def _is_filler(word: str) -> bool:
 class _Reader:
     """Takes the steps from the start of a text, and skips the words that belong to none."""
 
-    def __init__(self, text: str, names: set[str]) -> None:
-        self._rest = text
+    def __init__(self, text: str, names: set[str], assignments: dict[str, str]) -> None:
+        """The text is in lower case. The ``names`` of clients and the ``assignments`` keep their spelling."""
+        self._rest, self._assignments = text, assignments
         self._names = {
             name.lower(): name
             for name in sorted(names)
@@ -140,7 +145,7 @@ class _Reader:
         if subject := self._take(SERVERS):
             self._subject = named_servers(subject[0])
         elif not self._take(_NO_EVENT):
-            self._take(r"\w+")
+            self._take(r"\S+")
 
     def _take(self, pattern: str) -> re.Match[str] | None:
         if match := re.match(rf"(?:{pattern})(?: |$)", self._rest):
@@ -160,7 +165,8 @@ class _Reader:
             if match := self._take(f"(?!(?:{NUMBER}) (?:servers|nodes) and)({SERVERS}) (?:{verb})"):
                 self._subject = named_servers(match[1])
                 return event.of(self._subject)
-            if self._subject and self._take(f"(?:and|but|then) (?:it |they )?(?:{verb})"):
+            continued = f"(?:and|but|then) (?!{_COPY_TO})(?:it |they )?(?:{verb})(?! {SERVERS})"
+            if self._subject and self._take(continued):
                 pronoun = "they" if self._subject.is_plural else "it"
                 words = pronoun if self.is_complete else self._subject.words
                 return event.of(self._subject._replace(words=words))
@@ -173,8 +179,18 @@ class _Reader:
             if match := self._take(f"(?:another |new )?({clients}) (?:{pattern}){receiver}"):
                 name = "" if script is steps.read else self._names.get(match[1], "")
                 servers, self._subject = named_servers(match[2]) if match[2] else None, None
-                clause = f"{name or 'a client'} {verb}{f' at {servers.words}' if servers else ''}"
-                return IncidentStep(clause, partial(script, name, servers))
+                assignment = "".join(self._assignments.get(word, "") for word in match[0].split())
+                words = (
+                    name or "a client",
+                    verb,
+                    assignment,
+                    f"at {servers.words}" if servers else "",
+                )
+                command = assignment or (name and f"book {name}")
+                argument = command if script is steps.write else name
+                return IncidentStep(
+                    " ".join(filter(None, words)), partial(script, argument, servers)
+                )
         return None
 
     def _network_step(self) -> IncidentStep | None:
