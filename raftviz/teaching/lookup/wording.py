@@ -15,6 +15,7 @@ _FILLERS = (
     "between else someone very work working given fully good right problem soon ever "
     "whats stuff through walk considered anyone now already perfectly want"
 )
+_FILLER_WORDS = frozenset(_FILLERS.split())
 
 SYNONYMS = (
     "server node peer replica machine instance host; leader master primary; follower slave secondary; "
@@ -80,8 +81,7 @@ def split_words(text: str) -> list[str]:
 
 def without_fillers(words: list[str]) -> list[str]:
     """Omit words such as “the”, unless no word would remain."""
-    fillers = _FILLERS.split()
-    return [word for word in words if word not in fillers] or words
+    return [word for word in words if word not in _FILLER_WORDS] or words
 
 
 def asks_for_action(typed: str) -> bool:
@@ -90,7 +90,7 @@ def asks_for_action(typed: str) -> bool:
     if re.search(r"\b((how|want|way) to|(how do|where do|can) (i|we|you))\b", text):
         return "why" not in text.split()
     order = re.match(r"(\w+)( back| down| out| up| off)? (an?|the|my|this) ", text)
-    return order is not None and order[1] not in _FILLERS.split()
+    return order is not None and order[1] not in _FILLER_WORDS
 
 
 def split_sentences(text: str, *, joins: bool = False) -> list[str]:

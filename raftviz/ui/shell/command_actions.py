@@ -69,9 +69,10 @@ class CommandActions:
 
     def update(self) -> None:
         """Update the texts and check marks of all menu entries, and enable or disable them."""
+        is_deciding = bool(self._context.session.session.spoilers.secrecy.viewpoint)
         for command in _CONDITIONAL:
             action = self._context.actions[command.id]
-            obstacle = self._obstacle(command)
+            obstacle = self._obstacle(command, is_deciding=is_deciding)
             action.setEnabled(not obstacle)
             if command.checked is not None:
                 action.setChecked(command.checked(self._context))
@@ -84,14 +85,14 @@ class CommandActions:
                 action.setData(obstacle)
                 action.setToolTip("\n".join(filter(None, (_tooltip(command, words), obstacle))))
 
-    def _obstacle(self, command: WindowCommand) -> str:
+    def _obstacle(self, command: WindowCommand, *, is_deciding: bool) -> str:
         """Return a sentence that says why a command cannot run now, or an empty text."""
         session = self._context.session.session
         obstacle = session.obstacle(*command.acts) if command.acts else ""
         if obstacle and (show := self._context.get(ClassPlans).show) and show.detours.story:
             obstacle = ""  # The action happens in a copy of the story's position.
         # Otherwise, the enabled commands would reveal crashes and partitions.
-        if command.acts and session.spoilers.secrecy.viewpoint:
+        if command.acts and is_deciding:
             obstacle = "a server waits for your decision"
         if obstacle:
             return obstacle_text(obstacle)
