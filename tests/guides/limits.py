@@ -179,6 +179,7 @@ NOT_FOR_USERS = {
     "teaching.lessons.slides.slide_text._LONGEST_IN_COLUMN",
     "teaching.lessons.slides.stop_pace._MOST_HASTE",
     "teaching.lessons.slides.what_if.fresh_cluster._MOST_EVENTS",
+    "teaching.lessons.slides.what_if.outcome._MOST_SEATS",
     "teaching.lessons.slides.what_if.recovery._MOST_ROUNDS",
     "teaching.lessons.slides.what_if.scene_run._LONGEST_TEXT",
     "teaching.lessons.slides.what_if.sent_messages._MOST_EVENTS",

@@ -2,8 +2,6 @@
 
 import pytest
 
-from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.slides.what_if.fresh_cluster import fresh_cluster, moment_of
@@ -18,18 +16,9 @@ from raftviz.teaching.lessons.slides.what_if.incidents import (
 from raftviz.teaching.lessons.slides.what_if.lost_message import ONLY_TIME, MessageLoss
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.sent_messages import losable_messages
+from tests.teaching.lessons.slides.booking_positions import BOOKING, end_of
 
 INCIDENTS = {incident.title: incident for incident in FAULTS + REQUESTS + WRITE_CRASHES}
-
-BOOKING = 'whiteboard on\nelect S1 with S2 S3 S4 S5\nrequest "book Bob" to S1\n'
-
-
-def end_of(statements: str, settings: str = "no_op=off") -> Moment:
-    session = Session.of_scenario(
-        parse_scenario(f"raft 1\ncluster 5 machine=seats {settings}\n{statements}")
-    )
-    session.go_to_end()
-    return session.moment
 
 
 def outcome(now: Moment, *titles: str) -> str:

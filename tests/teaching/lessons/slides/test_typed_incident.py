@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.slides.what_if.incidents import ImpossibleIncident
 from raftviz.teaching.lessons.slides.what_if.recovery import Recovery
 from raftviz.teaching.lessons.slides.what_if.typed_incident import typed_incident
 from tests.core.sim.whiteboards import board
-from tests.teaching.lessons.slides.test_incidents import BOOKING, end_of
+from tests.teaching.lessons.slides.booking_positions import BOOKING, end_of
 
 TITLES = {
     "What if s1 and server 2 both die right now? Is my seat gone?": "S1 and S2 crash",
