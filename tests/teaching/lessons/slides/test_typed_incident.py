@@ -28,6 +28,10 @@ TITLES = {
     "the crashed servers come back": "The crashed servers return",
     "S3 dies, the entry reaches S2": "S3 crashes, then S2 gets the entry",
     "crash S3, crash S2": "S3 crashes, then S2 crashes",
+    "S3 reboots and comes back": "S3 restarts",
+    "S2 loses its disk, then restarts": "S2 loses its disk",
+    "the reply is lost": "A client's response is lost",
+    "the network splits": "The network splits in halves",
     "kill the candidate": "The candidate crashes",
     "two followers reboot": "2 followers restart",
     "reply lost, Bob retries": "A client's response is lost, then Bob asks again",
@@ -73,9 +77,9 @@ def test_unknown_words_are_not_passed_over() -> None:
     ("typed", "words"),
     [
         ("S1 and S2 die, then Cy books", "Cy has a ticket for seat 1."),
-        ("S1 can't reach S3", "S3 won its election. Then S1 won"),
+        ("S1 can't reach S3", "S3 won its election. Then S1 timed out, too. S1 won"),
         ("S1 freezes and wakes up", "S1 stepped down."),
-        ("S3 reboots", "still knew its vote for S1"),
+        ("S3 reboots", "remembered that it had voted for S1"),
         ("leader dies and comes back", "S1 restarted as a follower."),
         ("leader is cut off, network heals", "S1 stepped down."),
         ("entry reaches S2, S1 dies, S5 times out", "The winner lacked Ann's booking"),
@@ -101,7 +105,7 @@ def test_the_outcome_names_the_followers_and_tickets_that_were_in_doubt() -> Non
     now = end_of(f"{BOOKING}copy S1 -> S2 S3")
     assert (
         outcome("S1 and S2 die", now)
-        == "S4 and S5 caught up. S3 leads. Bob keeps the seat. S3 applies entry 1 after its next commit."
+        == "S4 and S5 caught up. S3 leads. Bob keeps the seat. S3 applies entry 1 once it commits a newer entry."
     )
 
 
@@ -119,6 +123,11 @@ def test_a_candidate_gives_up_in_a_scene_of_its_own() -> None:
     run = Recovery(end_of("whiteboard on\nelect S5 with S4\nelect S1 with S2 S3"))
     typed_incident("S5 asks", run.start).incident.play(run)
     assert run.texts[1].startswith("S1 sends heartbeats")
+
+
+def test_no_booking_replaces_a_typed_value() -> None:
+    with pytest.raises(ImpossibleIncidentError, match="does not know the command “gate=D”"):
+        outcome("a client writes gate=D", end_of(BOOKING))
 
 
 def test_an_unknown_server_is_named() -> None:

@@ -130,7 +130,7 @@ def _restart(run: Recovery, servers: list[int]) -> str:
         return f"{names} restarted as followers."
     _play(run, f"{names} restarts with the data on its disk", *restarts)
     vote = run.world.hosts[servers[0]].server.voted_for
-    memory = f", and still knew its vote for {run.name(vote)}" if vote else ""
+    memory = f", and remembered that it had voted for {run.name(vote)}" if vote else ""
     return f"{names} restarted as a follower{'' if vote in servers else memory}."
 
 
@@ -214,8 +214,8 @@ def _cut_link(run: Recovery, servers: list[int]) -> str:
         run.wait(lambda: not run.has_role(leader, Leader), 1)
         run.extend_scene()
         if not run.has_role(leader, Leader):  # Now the old leader misses the heartbeats.
-            result += f" Then {_time_out(run, [leader])}"
-    return f"Without heartbeats, {result}"
+            result += f" Then {run.name(leader)} timed out, too. {_time_out(run, [leader])}"
+    return f"{run.name(follower)} got no heartbeats, and timed out. {result}"
 
 
 def _ask_for_votes(run: Recovery, servers: list[int]) -> str:
@@ -289,6 +289,9 @@ def _receiver(run: Recovery, servers: NamedServers | None) -> int:
 def write(command: str, servers: NamedServers | None, run: Recovery) -> str:
     """Let a client send a new command to a server, or else to the leader."""
     server = _receiver(run, servers)
+    if "=" in command:
+        machine = run.world.hosts[server].server.replica.machine
+        require(machine.knows(command), f"this cluster does not know the command “{command}”")
     is_leader = run.has_role(server, Leader)
     run.write(server if is_leader else incidents.current_leader(run), command)
     return (

@@ -94,7 +94,7 @@ def _results(run: Recovery) -> Iterator[str]:
             yield "No confirmed request is lost."
         last = max(receipt.entry.index for receipt in receipts_at(now) if receipt.entry)
         if (leader := run.working_leader) and run.world.hosts[leader].server.commit_index < last:
-            yield f"{run.name(leader)} applies entry {last} after its next commit."
+            yield f"{run.name(leader)} applies entry {last} once it commits a newer entry."
 
 
 def _result(run: Recovery, now: Moment, command: Command) -> tuple[str, str]:

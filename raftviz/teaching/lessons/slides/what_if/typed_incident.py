@@ -13,7 +13,7 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.slides.what_if import incident_steps as steps
 from raftviz.teaching.lessons.slides.what_if.incident_steps import IncidentStep, NamedServers
 from raftviz.teaching.lessons.slides.what_if.incidents import Incident
-from raftviz.teaching.lessons.slides.what_if.server_phrases import (
+from raftviz.teaching.lessons.slides.what_if.server_name_parser import (
     NUMBER,
     NUMBERS,
     SERVER,
@@ -29,6 +29,9 @@ _FILLERS = (
 
 _ASSIGNMENT = r"\w+=\w+"
 _BACK = r"(?:c[oa]mes? )?back(?: up| online)?|returns?|recovers?|reconnects?"
+_AND_BACK = rf"(?: (?:and|then) (?:it |they )?(?:{_BACK}|restarts?|reboots?))?"
+"""After an event that includes a restart, these words describe the same restart."""
+
 _LOST = r"(?:to \w+ )?(?:lost|dropped|never arrives)"
 _BROKEN = r"breaks|broken|cut|fails|(?:goes )?down|dies"
 _LINK = rf"(?:cut )?(?:link|cable|connection) (?:between )?((?:{SERVER}) (?:and |to )?(?:{SERVER}))(?: (?:{_BROKEN}))?"
@@ -36,9 +39,9 @@ _CANNOT_REACH = r"(?:can t|cannot|cant) (?:reach|talk to|hear)"
 
 _SERVER_EVENTS = {
     r"crash(?:es|ed)?|die[sd]?|dead|fail(?:s|ed)?|(?:goes |go |went )?down": steps.CRASH,
-    r"(?:restart|reboot)(?:s|ed)?": steps.RESTART,
+    rf"(?:restart|reboot)(?:s|ed)?{_AND_BACK}": steps.RESTART,
     rf"{_BACK}|rejoins?|wakes?(?: up)?|resumes?|carries on": steps.RETURN,
-    r"los(?:es?|t) (?:disk|data)s?|(?:disks? )?wiped|disks? (?:dies?|fails?|lost)": steps.WIPE,
+    rf"(?:los(?:es?|t) (?:disk|data)s?|(?:disks? )?wiped|disks? (?:dies?|fails?|lost)){_AND_BACK}": steps.WIPE,
     r"time[sd]? ?out(?: at once| at same time)?|(?:starts?|wins?|runs? for) (?:election|leader)|wins?|elected"
     r"|becomes? (?:candidate|leader)": steps.TIMEOUT,
     r"asks?(?: s\d+)?(?: for)? votes?(?: of s\d+)?|asks(?: s\d+)?(?= and| then|$)": steps.VOTE_REQUEST,
@@ -98,9 +101,6 @@ def typed_incident(typed: str, now: Moment) -> TypedIncident | None:
     )
     found = [*reader.read()]
     if not found:
-        return None
-    is_listed = found[0] in (steps.LOST_RESPONSE, steps.LOST_SNAPSHOT, steps.TIE, steps.SPLIT)
-    if is_listed and not (found[1:] or reader.size):
         return None
     incident = steps.composed(found)
     if reader.size:

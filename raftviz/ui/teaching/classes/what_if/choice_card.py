@@ -15,7 +15,7 @@ from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
 from raftviz.ui.teaching.lessons.page_zoom import scales_from
 
-HINT = "Type a digit, or words such as “S1 dies”."
+HINT = "Choose a number, or type words like “S1 dies”."
 IMPOSSIBLE = "“{}” is not possible here."
 NOTHING_FOUND = "raftviz has no such rule, and this slide has no such message or action."
 ONLY_SIMILAR = "No choice has all these words. These are similar:"
