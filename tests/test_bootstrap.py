@@ -392,12 +392,13 @@ LIMIT_S = 300
 
 (NO_NETWORK,) = (advice for sign, advice in failures.CAUSES.items() if "NameResolution" in sign)
 
-# A fake pip: `python -m pip` in a new environment finds it first, through PYTHONPATH.
+# A fake pip. It notes its arguments, and the variables that it sees.
 PIP = """
 import os, sys, time
 if __name__ == "__main__":
     with open(os.environ["PIP_WAS_CALLED"], "a") as calls:
         print(*sys.argv[1:], file=calls)
+    print(*os.environ)
     end = os.environ.get("PIP_WAITS_FOR")
     for _ in range(6_000 if end else 0):
         if os.path.exists(end):
@@ -407,12 +408,15 @@ if __name__ == "__main__":
     sys.exit(int(os.environ.get("PIP_EXITS", "0")))
 """
 
-# These tests need no libraries for Qt. A new environment needs no pip, because the fake pip replaces it,
-# and installing pip takes several seconds. Ctrl+C works even if a shell runs the tests in the background.
+# These tests need no libraries for Qt. A new environment gets the fake pip instead of the real one,
+# whose installation takes several seconds. Ctrl+C works even if a shell runs the tests in the background.
 SITE = """
-import ctypes, signal, venv
+import ctypes, os, shutil, signal, sysconfig, venv
 ctypes.CDLL = lambda name: None
-venv.EnvBuilder._setup_pip = lambda builder, context: None
+venv.EnvBuilder._setup_pip = lambda builder, context: shutil.copy(
+    os.path.join(os.path.dirname(__file__), "pip.py"),
+    sysconfig.get_path("purelib", "venv", {"base": context.env_dir}),
+)
 signal.signal(signal.SIGINT, signal.default_int_handler)
 """
 
@@ -471,7 +475,10 @@ class Start:
 
     def __call__(self, *arguments: str, **environ: str) -> tuple[int, str, str]:
         with self.begin(*arguments, **environ) as process:
-            out, err = process.communicate(timeout=LIMIT_S)
+            try:
+                out, err = process.communicate(timeout=LIMIT_S)
+            finally:
+                process.kill()
         assert "Traceback" not in err
         return process.returncode, out, err
 
@@ -670,15 +677,123 @@ def test_a_second_start_waits_for_the_installation_of_the_first_start(start: Sta
 
 @pytest.mark.slow
 def test_an_environment_of_another_program_is_not_changed(start: Start) -> None:
-    subprocess.run(
-        [sys.executable, "-m", "venv", "--without-pip", start.clone / ".venv"], check=True
-    )
+    create_own_environment(start.clone / ".venv")
 
     code, _, err = start()
 
     assert code == 2
     assert "was not created by raftviz" in err
     assert start.installs() == 0
+
+
+links = pytest.mark.posix("creates symbolic links")
+
+
+def create_own_environment(folder: Path) -> None:
+    subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
+
+
+@pytest.fixture
+def linked(start: Start, tmp_path: Path) -> Path:
+    """Return an empty folder to which ``.venv`` links."""
+    folder = tmp_path / "elsewhere"
+    folder.mkdir()
+    (start.clone / ".venv").symlink_to(folder)
+    return folder
+
+
+@links
+@pytest.mark.slow
+def test_a_link_to_an_incomplete_environment_is_reported(start: Start, linked: Path) -> None:
+    create_own_environment(linked)
+
+    code, _, err = start()
+
+    assert code == 2
+    assert "some dependencies are missing" in err
+
+
+@links
+@pytest.mark.slow
+def test_a_linked_empty_folder_gets_the_environment(start: Start, linked: Path) -> None:
+    code, _, _ = start()
+
+    assert code == 0
+    assert (linked / venv_folder.STAMP).read_text()
+
+
+@links
+@pytest.mark.slow
+def test_a_repeated_installation_deletes_nothing_behind_a_link(start: Start, linked: Path) -> None:
+    start(PIP_EXITS="1")
+    (linked / "notes.txt").touch()
+
+    code, _, _ = start()
+
+    assert code == 0
+    assert (linked / "notes.txt").exists()
+
+
+@links
+@pytest.mark.slow
+def test_the_linked_environment_of_another_clone_is_kept(start: Start, linked: Path) -> None:
+    make_venv(start.clone, "Python 3.11 in /another/clone")
+
+    _, _, err = start()
+
+    assert "Remove the link" in err
+    assert (linked / venv_folder.STAMP).read_text() == "Python 3.11 in /another/clone"
+
+
+@links
+@pytest.mark.slow
+def test_a_link_to_a_missing_folder_is_reported(start: Start, linked: Path) -> None:
+    linked.rmdir()
+
+    assert f"a link to {linked}, which is not a folder" in start()[2]
+
+
+@pytest.mark.slow
+def test_a_file_in_the_place_of_the_environment_is_reported(start: Start) -> None:
+    (start.clone / ".venv").write_text("my-environment")
+
+    assert "is a file" in start()[2]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "lost",
+    [
+        installation.VENV_PYTHON,
+        pytest.param(
+            "pyvenv.cfg", marks=pytest.mark.posix("Python for Windows reports this itself")
+        ),
+    ],
+)
+def test_a_damaged_environment_of_the_user_is_reported_and_kept(start: Start, lost: str) -> None:
+    venv = start.clone / ".venv"
+    create_own_environment(venv)
+    (venv / lost).unlink()
+    files = set(venv.rglob("*"))
+
+    code, _, err = start()
+
+    assert (code, err.strip()) == (2, bootstrap.NO_WORKING_PYTHON)
+    assert set(venv.rglob("*")) == files
+
+
+@pytest.mark.slow
+def test_pip_gets_the_proxy_but_no_variable_that_keeps_packages_out_of_the_environment(
+    start: Start,
+) -> None:
+    unwanted = dict.fromkeys(
+        ["PIP_USER", "PIP_TARGET", "PIP_PREFIX", "PIP_ROOT", "PIP_NO_DEPS"], "1"
+    )
+
+    start(PIP_PROXY="proxy", **unwanted)
+
+    seen = set((start.clone / ".venv" / "set-up.log").read_text().split())
+    assert seen & {"PIP_PROXY", "PYTHONPATH", *unwanted} == {"PIP_PROXY"}
 
 
 @pytest.mark.posix("needs file permissions")

@@ -29,6 +29,13 @@ from raftviz.system.platforms.python_command import python_command
 
 __all__ = ["Goal", "look", "packages_to_install", "prepare"]
 
+NO_WORKING_PYTHON = (
+    "The virtual environment in .venv has no working Python. Repair it, or rename .venv so that raftviz"
+    " creates its own environment. Then start raftviz again."
+)
+# This environment variable tells the next process that it was started with the Python in .venv.
+_RESTARTED = "RAFTVIZ_RESTARTED"
+
 
 def prepare(arguments: Sequence[str]) -> int | None:
     """Install missing dependencies. Return None if raftviz can start in this Python process.
@@ -37,11 +44,15 @@ def prepare(arguments: Sequence[str]) -> int | None:
     test``, run the tests. Return an exit code if the tests have finished or an error occurred.
     """
     goal = goal_of(arguments)
+    has_restarted = os.environ.pop(_RESTARTED, None) is not None
     try:
         facts = look(goal)
         steps = choose_steps(facts)
         if facts.clone is None:
             return None
+        if steps and has_restarted and not facts.inside:
+            say(NO_WORKING_PYTHON)  # Another restart would end here, too.
+            return 2
         if set(steps) > {InstallationStep.GO_INSIDE}:
             try:
                 steps = _set_up(facts.clone, goal)
@@ -49,11 +60,20 @@ def prepare(arguments: Sequence[str]) -> int | None:
                 say("Installation stopped. It continues when you start raftviz again.")
                 return 130
         if steps:
-            return become([os.fspath(venv_python(facts.clone)), *sys.orig_argv[1:]])
+            return _restart_in_venv(facts.clone)
         return _run_tests(facts.clone, arguments[1:]) if goal is Goal.TEST else None
     except Refused as refusal:
         say(str(refusal))
         return 2
+
+
+def _restart_in_venv(clone: Path) -> int:
+    """Run the same command with the Python in ``.venv``. Raises Refused."""
+    os.environ[_RESTARTED] = "1"
+    try:
+        return become([os.fspath(venv_python(clone)), *sys.orig_argv[1:]])
+    except OSError:
+        raise Refused(NO_WORKING_PYTHON) from None
 
 
 def _set_up(clone: Path, goal: Goal) -> list[InstallationStep]:

@@ -45,7 +45,7 @@ def look(goal: Goal) -> Facts:
     facts = Facts(
         goal,
         clone,
-        inside=Path(sys.prefix).resolve() == clone / ".venv",
+        inside=Path(sys.prefix).resolve() == Path(os.path.realpath(clone / ".venv")),
         venv=venv_state(clone, goal),
         apt=Path("/usr/bin/apt-get").exists(),
         root=is_root(),

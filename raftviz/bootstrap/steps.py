@@ -15,6 +15,7 @@ from raftviz.bootstrap.failures import failure_message
 from raftviz.bootstrap.plan import (
     Goal,
     Refused,
+    Venv,
 )
 from raftviz.bootstrap.venv_folder import (
     APP_ONLY,
@@ -22,12 +23,27 @@ from raftviz.bootstrap.venv_folder import (
     site_packages,
     stamp_of,
     venv_python,
+    venv_state,
 )
 from raftviz.system.platforms import files
 from raftviz.system.platforms.installation import (
     inherited,
 )
 from raftviz.system.platforms.python_command import python_command, python_program
+
+# With these variables, pip would skip packages, or install them outside of .venv.
+_HIDDEN_FROM_PIP = frozenset(
+    {
+        "PYTHONPATH",
+        "PIP_USER",
+        "PIP_TARGET",
+        "PIP_PREFIX",
+        "PIP_ROOT",
+        "PIP_PYTHON",
+        "PIP_NO_DEPS",
+        "PIP_DRY_RUN",
+    }
+)
 
 
 def install_packages(packages: Sequence[str]) -> None:
@@ -47,15 +63,14 @@ def install_packages(packages: Sequence[str]) -> None:
 
 def make_venv(clone: Path) -> None:
     """Create an empty virtual environment in the clone. Raises Refused."""
-    venv = clone / ".venv"
     try:
-        if venv.exists():
-            shutil.rmtree(venv)
-        venv.mkdir()
+        venv = _prepare_folder(clone)
         # Create an empty marker file first. It stays empty if the installation is interrupted.
         (venv / STAMP).touch()
     except OSError as error:
-        raise Refused(f"Cannot create {venv}: {error.strerror}. Nothing was installed.") from None
+        raise Refused(
+            f"Cannot create .venv in {clone}: {error.strerror}. Nothing was installed."
+        ) from None
     # apt-get may have just installed the Python module ensurepip. This process may not find the new
     # module, so try to import it in a new process.
     bare = _run(python_command("-c", "import ensurepip")).returncode != 0
@@ -65,15 +80,47 @@ def make_venv(clone: Path) -> None:
         raise Refused(failure_message("Cannot create the virtual environment", done.stdout))
 
 
+def _prepare_folder(clone: Path) -> Path:
+    """Return the folder for a new virtual environment. Raises Refused or OSError.
+
+    If ``.venv`` is a link, the folder behind it belongs to the user, so nothing in it is deleted.
+    """
+    venv = clone.resolve() / ".venv"
+    target = Path(os.path.realpath(venv))  # This also follows a junction of Windows.
+    if target != venv or venv.is_symlink():
+        advice = "Remove the link, or let it point to an empty folder. Then start raftviz again."
+        if not target.is_dir():
+            raise Refused(f".venv is a link to {target}, which is not a folder. {advice}")
+        if venv_state(clone) is Venv.MISPLACED:
+            raise Refused(
+                f".venv is a link to {target}, which was set up for another Python or another clone. {advice}"
+            )
+        return target
+    if venv.is_file():
+        raise Refused(
+            f"{venv} is a file, but raftviz needs this name for a folder. Rename the file, and start raftviz again."
+        )
+    if venv.exists():
+        shutil.rmtree(venv)
+    venv.mkdir()
+    return venv
+
+
+def _pip_environment() -> dict[str, str]:
+    """Return the environment variables with which pip installs all packages into ``.venv``."""
+    return {name: value for name, value in os.environ.items() if name not in _HIDDEN_FROM_PIP}
+
+
 def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
     """Install raftviz and its dependencies in the virtual environment. Raises Refused."""
     extra, mark = ("[test]", "") if goal is Goal.TEST else ("", APP_ONLY)
     venv = clone / ".venv"
     python = os.fspath(venv_python(clone))
     # If the virtual environment has no pip, use the pip of the running Python.
-    own = _run([python, "-P", "-c", "import pip"]).returncode == 0
+    own = _run([python, "-P", "-c", "import pip"], env=_pip_environment()).returncode == 0
     pip = ["-m", "pip"] if own else ["-m", "pip", "--python", python]
     options = ["--disable-pip-version-check", "--no-input", "--progress-bar", "off"]
+    options += ["--no-user", "--target=", "--prefix="]  # pip.conf can name another place, too
     options += ["--editable", f"{clone}{extra}"]
     log = venv / "set-up.log"
     command = [python if own else python_program(), "-P", *pip, "install", *options]
@@ -92,6 +139,7 @@ def _run_pip(command: Sequence[str], log: Path, packages: Path, lock: BinaryIO) 
     with log.open("wb") as output, log.open(encoding="utf-8", errors="replace") as lines:
         process = subprocess.Popen(
             command,
+            env=_pip_environment(),
             # If this process is killed, pip continues to run. So let pip hold the lock, too. Then no
             # other process can start an installation before pip has finished.
             pass_fds=inherited(lock),
