@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.raft.server import Server
 from raftviz.system.generators import result_of
@@ -104,6 +105,17 @@ def first_answers(store: ProgressStore) -> dict[str, Any]:
         for ids in (*lessons, *store.other_lessons(lessons))
         if (answers := store.first_answers(ids, store.student))
     }
+
+
+def best_solutions(store: ProgressStore) -> dict[str, Any]:
+    """Return the number of actions in each challenge that the student has solved, and the end of its replay."""
+    found = {}
+    for ids in (summary.ids for summary in shipped_summaries()):
+        if text := store.best_session(ids):
+            session = Session.of_scenario(parse_scenario(text))
+            session.seek_event(len(session.branch))
+            found[ids.name] = [store.standing(ids).best, _position(session)]
+    return found
 
 
 def reviews(store: ProgressStore) -> list[Any]:
