@@ -218,9 +218,9 @@ def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
 
 
 def keeps_committed(conflict: int | None, commit_index: int) -> bool:
-    """Return whether a follower can delete conflicting entries, because they are not committed (§5.4).
+    """Return whether a follower can delete conflicting entries, because it has not committed them (§5.4).
 
-    In correct Raft, conflicting entries are never committed, so this is only an extra safety check.
+    In correct Raft, a conflict is always after the commit index, so this is only an extra safety check.
     If a bug is enabled, this check is disabled, because it would hide the effects of the bug.
     """
     return conflict is None or conflict > commit_index

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable
 
-from raftviz.core.explain.effects import Effect, holders, is_retry
+from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted_copy
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.explain.receipts import ticket_holder
@@ -349,6 +349,12 @@ class EffectText:
         moment, number, (first, *later) = self._moment, self._effect.number, self._effect.entries
         if moment.history.is_recording:
             return NOTHING_SAID
+        if is_uncounted_copy(first, self._effect, moment):
+            template = (
+                "The old {index:entry} was <committed> without this copy[, in a later <term>]"
+            )
+            template += ", and stays committed." if guarantees_hold(moment) else "."
+            return say(template, index=first.index)
         if moment.branch.committed(number).event_of(first.index, first.term) is not None:
             return say("But {first} was <committed>.", first=entries_words([first]))
         had = self._copy_count(holders(first, moment, number))

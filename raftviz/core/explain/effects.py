@@ -9,7 +9,9 @@ from collections.abc import Hashable, Iterable, Iterator
 import attrs
 
 from raftviz.core.explain.entry_words import MOST_NAMED
+from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.explain.receipts import entries_with
+from raftviz.core.properties.check_context import must_keep
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
@@ -106,6 +108,22 @@ def holders(entry: Entry, moment: Moment, count: int) -> set[int]:
         if host.server.log.term_at(entry.index) == entry.term
         or (is_committed and entry.index < host.server.log.snapshot_index)
     }
+
+
+def is_uncounted_copy(entry: Entry, deletion: Effect, moment: Moment) -> bool:
+    """Return whether a deleted entry was committed in a term that the deleting server has not reached."""
+    branch = moment.branch
+    commit = branch.committed(deletion.number).event_of(entry.index, entry.term)
+    if commit is None:
+        return False
+    if commit < 0:  # The term is unknown, but correct Raft deletes no other committed entries.
+        return guarantees_hold(moment)
+    record = branch[deletion.number]
+    match record.before, record.after, branch[commit].after:
+        case Host(server=old), Host(server=new), Host(server=committer):
+            term = max(old.current_term, new.current_term)
+            return not must_keep(old.log, term, committer.current_term)
+    return False
 
 
 def is_retry(effect: Effect, branch: Branch) -> bool:

@@ -260,7 +260,7 @@ class RulePhrases:
     def keeps_committed(self, result: bool, conflict: int | None, commit: int) -> StepPhrase | None:
         if conflict is None:
             return None
-        state = "committed" if conflict <= commit else "not committed"
+        state = "committed" if conflict <= commit else "not known to be committed"
         return StepPhrase(f"its conflicting #{conflict} is {state}", result, is_detail=result)
 
     def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:

@@ -11,6 +11,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
@@ -166,6 +167,24 @@ def log_holds(log: Log, index: int, term: int) -> bool:
     return index < log.snapshot_index or log.term_at(index) == term
 
 
+def must_keep(log: Log, term: int, commit_term: int) -> bool:
+    """Return whether a server with this log and term must keep what was first committed in ``commit_term``.
+
+    A server in an earlier term was not counted for the commit. It can still follow an outdated leader
+    that lacks the entry (§5.4). If a term is unknown or forgotten, the log shows which term was reached.
+    """
+    return max(term, log.last_term) >= commit_term
+
+
+def _commit_term(host: Host) -> int:
+    """Return the latest term in which the entries up to a server's commit index can have been committed."""
+    server = host.server
+    if "current_term" not in host.unknown:
+        return server.current_term
+    # Each commit includes an entry of its term. Only a leader is sure to have this entry.
+    return server.log.last_term if isinstance(server.role, Leader) else NEVER
+
+
 def note_initial_facts(facts: BranchFacts, hosts: Sequence[Host], event: int) -> None:
     """Store facts about the servers before the first event, so that checks can use them later."""
     committed = 0
@@ -177,7 +196,7 @@ def note_initial_facts(facts: BranchFacts, hosts: Sequence[Host], event: int) ->
             facts.first(key, (previous, entry.content), server.id, event)
             previous = entry.term
         for entry in log.slice_with_compacted(1, server.commit_index):
-            note_committed(facts, entry, server.current_term, server.id, event)
+            note_committed(facts, entry, _commit_term(host), server.id, event)
         committed = max(committed, server.commit_index)
         for index, term, replica in () if host.unknown & STATE_FIELDS else _states(host):
             facts.first(("replica", index, term), replica, server.id, event)
@@ -212,8 +231,9 @@ def note_commits(context: CheckContext) -> None:
             # At this point of the recording, some committed entries are still unknown. Later events
             # may contain them.
             return
+        term = _commit_term(context.after)
         for entry in entries:
-            note_committed(facts, entry, new.current_term, new.id, context.number)
+            note_committed(facts, entry, term, new.id, context.number)
         facts.note_commit(new.commit_index, context.number)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 import attrs
 
-from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
+from raftviz.core.properties.check_context import Breach, CheckContext, log_holds, must_keep
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.proven_rules import checked_quorums
 from raftviz.raft import messages
@@ -120,7 +120,8 @@ def durable_commits(context: CheckContext) -> Breach | None:
     violated only if a disk loses entries, so this function checks changes of the disks.
 
     If the members changed, servers can use different configurations. Then it is enough that a majority
-    of one of these configurations has the entry.
+    of one of these configurations has the entry. A majority of new members may not have received it yet, so the
+    loss of a copy that the commit did not count is then no violation.
     """
     old, new = context.before.disk.durable.log, context.after.disk.durable.log
     index = min(context.facts.committed(), old.last_index)
@@ -135,6 +136,10 @@ def durable_commits(context: CheckContext) -> Breach | None:
     holders = context.holders(index, term)
     hosts = context.facts.hosts
     used = [context.configuration_of(hosts[holder].server) for holder in holders]
+    has_new_members = any(members != context.facts.initial_configuration for members in used)
+    disk_term = context.before.disk.durable.current_term
+    if has_new_members and not must_keep(old, disk_term, known.value[0]):
+        return None
     needed = _fewer_copies(context)
     if any(has_voters(holders, configuration, needed) for configuration in used):
         return None

@@ -176,7 +176,11 @@ def _leads(context: CheckContext, host: object) -> bool:
 
 
 def successor_has_all_entries(context: CheckContext) -> Breach | None:
-    """If a leader asks another server to take over, that server has all entries of the leader on disk."""
+    """If a leader asks another server to take over, that server has all entries of the leader on disk.
+
+    If the successor is in a higher term, a newer leader may have replaced entries. Then it is enough that
+    the successor has confirmed them.
+    """
     leader, role, was = context.new, context.new.role, context.old.role
     transfer = role.tasks.transfer if isinstance(role, Leader) else None
     if transfer is None or not transfer.is_asked:
@@ -188,6 +192,9 @@ def successor_has_all_entries(context: CheckContext) -> Breach | None:
         return None
     target, log = context.facts.hosts[transfer.target], leader.log
     if log_holds(target.disk.durable.log, log.last_index, log.last_term):
+        return None
+    has_confirmed = leader.as_leader.match_index.get(target.id, 0) >= log.last_index
+    if has_confirmed and target.disk.durable.current_term > leader.current_term:
         return None
     return Breach(
         say(

@@ -1,6 +1,6 @@
 """Check that terms and commit indexes never decrease, and that votes and committed entries remain."""
 
-from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.check_context import Breach, CheckContext, must_keep
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.core.sim.host import begins_with_part
 from raftviz.raft.log import Log
@@ -157,19 +157,24 @@ def leader_append_only(context: CheckContext) -> Breach | None:
 
 
 def committed_entries_kept(context: CheckContext) -> Breach | None:
-    """No server ever loses a committed entry.
+    """If an entry was first committed in term T, no server deletes it while its own term is T or later.
 
-    When at least one server knows that an entry is committed, no running server deletes this entry
-    from its log. No disk loses the entry, even in a crash. But a snapshot may replace the entry.
+    The entry stays in the log of such a running server, and on its disk even in a crash. But a snapshot
+    may replace the entry. A server that knows of the commit has reached T.
+
+    A disk is judged by what it stored before the event, because one write can save both an earlier
+    deletion and a later term.
     """
-    if context.runs and context.new.log is not context.old.log:
-        broken = _lost(context, context.old.log, context.new.log, context.last_common_index, "log")
+    old, new = context.old, context.new
+    if context.runs and new.log is not old.log:
+        term = max(old.current_term, new.current_term)
+        broken = _lost(context, old.log, new.log, term, old.commit_index, "log")
         if broken is not None:
             return broken
-    old, new = context.before.disk.durable.log, context.after.disk.durable.log
-    if old is new or "durable" in context.unknown:
+    disk, written = context.before.disk.durable, context.after.disk.durable.log
+    if disk.log is written or "durable" in context.unknown:
         return None
-    return _lost(context, old, new, old.last_common_index(new), "disk")
+    return _lost(context, disk.log, written, disk.current_term, disk.log.snapshot_index, "disk")
 
 
 def no_panic(context: CheckContext) -> Breach | None:
@@ -186,12 +191,17 @@ def no_panic(context: CheckContext) -> Breach | None:
     )
 
 
-def _lost(context: CheckContext, old: Log, new: Log, kept: int, where: str) -> Breach | None:
+def _lost(
+    context: CheckContext, old: Log, new: Log, term: int, commit_index: int, where: str
+) -> Breach | None:
+    kept = old.last_common_index(new)
     lost = kept + 1
     if kept >= old.last_index or lost <= new.snapshot_index or lost > context.facts.committed():
         return None
     known = context.find(("committed", lost))
     if known is None or (lost > old.snapshot_index and old[lost] != known.value[1]):
+        return None
+    if lost > commit_index and not must_keep(old, term, known.value[0]):
         return None
     return Breach(
         say(

@@ -108,7 +108,10 @@ VOTE_ONCE = Property(
     "A server votes for at most one candidate in each <term>, even if it crashes and restarts.",
 )
 COMMITTED_ENTRIES_KEPT = Property(
-    "Committed Entries Kept", "§5.4", "No server ever loses a committed entry."
+    "Committed Entries Kept",
+    "§5.4",
+    "A server never loses a committed entry once it has reached the <term> in which the entry was first "
+    "committed.",
 )
 WRITE_BEFORE_SENDING = Property(
     "Write Before Sending",
@@ -182,7 +185,7 @@ LEADER_KEEPS_A_MAJORITY = Property(
 SUCCESSOR_HAS_ALL_ENTRIES = Property(
     "Successor Has All Entries",
     "dissertation §3.10",
-    "A leader tells another server to take over only if this server has all entries of the leader.",
+    "A leader tells another server to take over only if this server has stored all entries of the leader.",
 )
 CURRENT_READS = Property(
     "Current Reads",

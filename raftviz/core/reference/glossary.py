@@ -116,7 +116,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "committed",
-        "A committed [entry] is in the [log] of every future [leader], so servers can [apply] it. "
+        "A committed [entry] is in the [log] of the [leader] that commits it, and of all leaders of "
+        "later terms. So servers can [apply] it. "
         "The leader commits an entry of its own [term] when a [majority] stores it. All earlier "
         "entries are then committed, too.",
         "§5.3, §5.4.2",
@@ -381,7 +382,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "primary-backup",
         "Replication in which a primary server copies its data to backups. After a failure, an operator "
         "or another service chooses the next primary. A wrong choice can lose confirmed commands. In "
-        "[Raft], a [majority] elects the [leader], and every new leader has all [committed] entries.",
+        "[Raft], a [majority] elects the [leader], and every leader has all entries that were "
+        "[committed] in earlier terms.",
         "§5.2, §5.4",
     ),
     GlossaryEntry(
@@ -421,7 +423,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "safe entry",
-        "An [entry] that no future [leader] can lack or replace. Every [committed] entry is safe. An "
+        "An [entry] that no [leader] of a future [term] can lack or replace. Every [committed] entry is safe. An "
         "entry can be safe before it is committed, if no server without it can ever win an [election]. "
         "Servers [apply] it only when it is [known to be committed].",
         "raftviz",

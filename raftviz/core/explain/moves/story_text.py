@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.explain.action_text import event_words
-from raftviz.core.explain.effects import Effect, effects_since, holders, merged
+from raftviz.core.explain.effects import Effect, effects_since, holders, is_uncounted_copy, merged
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in
 from raftviz.core.explain.visible_harm import entry_name, ticket_words
@@ -229,7 +229,7 @@ class _StoryTeller:
                 yield servers, f"{verb} for {name(effect.source)}"
             case MilestoneKind.COPY:
                 yield name(effect.source), f"copies {entries} to {servers}"
-            case MilestoneKind.OVERWRITE if unsold := self._without_ticket(effect.entries):
+            case MilestoneKind.OVERWRITE if unsold := self._without_ticket(effect):
                 yield _deletion(effect, entry_names(unsold))
             case MilestoneKind.COMMIT if self._leads(effect):
                 copied = [copy.entries[-1] for copy in self._of_kind(MilestoneKind.COPY)]
@@ -242,16 +242,21 @@ class _StoryTeller:
 
     def _lost_seats(self) -> Iterator[_Clause]:
         for deletion in self._of_kind(MilestoneKind.OVERWRITE):
-            if sold := [*filter(None, map(self._ticket_holder, deletion.entries))]:
+            passengers = (self._ticket_holder(entry, deletion) for entry in deletion.entries)
+            if sold := [*filter(None, passengers)]:
                 yield _deletion(deletion, f"{listed(sold)} despite {_tickets(sold)}")
 
-    def _ticket_holder(self, entry: Entry) -> str:
-        """Return the passenger who had a ticket for an entry before the move, or an empty text."""
+    def _ticket_holder(self, entry: Entry, deletion: Effect) -> str:
+        """Return the passenger whose ticket relied on a deleted copy of an entry, or an empty text."""
+        if is_uncounted_copy(entry, deletion, self._after):
+            return ""
         receipt = receipt_for(self._before, entry.command) if entry.command else None
         return receipt.passenger if receipt and receipt.entry == entry else ""
 
-    def _without_ticket(self, entries: tuple[Entry, ...]) -> tuple[Entry, ...]:
-        return tuple(entry for entry in entries if not self._ticket_holder(entry))
+    def _without_ticket(self, deletion: Effect) -> tuple[Entry, ...]:
+        return tuple(
+            entry for entry in deletion.entries if not self._ticket_holder(entry, deletion)
+        )
 
     def _leads(self, effect: Effect) -> bool:
         host = self._after.branch[effect.number].after

@@ -43,8 +43,8 @@ APPEND_ENTRIES = Chapter(
         ),
         Rule(
             "keep-committed",
-            "Never delete a committed entry. If all servers follow the other rules, no request conflicts "
-            "with a committed entry. The code checks this anyway.",
+            "Never delete an entry that you know to be committed. If all servers follow the other rules, "
+            "no accepted request conflicts with such an entry. The code checks this anyway.",
             (rules.keeps_committed,),
         ),
         Rule(

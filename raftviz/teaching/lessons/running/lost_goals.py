@@ -8,11 +8,14 @@ from collections.abc import Callable, Iterable, Mapping
 
 from raftviz.core.analysis.answers import check_assumptions, fate_at
 from raftviz.core.analysis.clusters import NoPositionError, position_at
+from raftviz.core.properties.check_context import log_holds
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower
 from raftviz.raft.variants import variant_named
 from raftviz.teaching.lessons.requirements import Requirement, requirement_of
@@ -155,7 +158,19 @@ class _Proofs:
             return holders
         entries = {(it.index, it.term) for log in logs.values() for it in log if it.text == command}
         is_safe = len(entries) == 1 and _only_holders_lead(command, self._world)
-        return holders if is_safe else set()
+        return holders - self._overwritable(*entries.pop()) if is_safe else set()
+
+    def _overwritable(self, index: int, term: int) -> set[int]:
+        """Return the servers whose copy of an entry a former leader has replaced, or can replace with a late request."""
+        servers = {host.id: host.server for host in self._hosts()}
+        found = {s for s, server in servers.items() if not log_holds(server.log, index, term)}
+        for flight in self._world.flights.values():
+            if isinstance(request := flight.message, AppendEntriesRequest):
+                disk = self._world.hosts[flight.target].disk.durable
+                conflict = first_conflict(disk.log, request.entries)
+                if request.term >= disk.current_term and conflict and conflict <= index:
+                    found.add(flight.target)
+        return found
 
 
 def holders_of(command: str, hosts: Mapping[int, Host]) -> set[int]:

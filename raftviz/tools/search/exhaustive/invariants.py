@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 import attrs
 
 from raftviz.core.properties import properties
-from raftviz.core.properties.check_context import is_correct
+from raftviz.core.properties.check_context import is_correct, must_keep
 from raftviz.core.properties.durability import confirmers, has_confirmed_entries, unsaved_content
 from raftviz.core.properties.properties import Property
 from raftviz.raft.addresses import STANDARD_NAMING
@@ -117,13 +117,16 @@ def _is_among(committed: tuple[tuple[int, Entry], ...], client: int, serial: int
 
 def _loses_committed(past: GhostState, outcome: InputOutcome) -> bool:
     before, now = outcome.before, outcome.after
-    pairs = [(before.durable.log, now.durable.log)]
+    logs = [(before.durable.log, now.durable.log, before.durable.current_term)]
     if not outcome.crashed:
-        pairs.append((before.server.log, now.server.log))
-    for old, new in pairs:
+        term = max(before.server.current_term, now.server.current_term)
+        logs.append((before.server.log, now.server.log, term))
+    for old, new, term in logs:
         kept = last_kept_index(old, new)
-        if 0 <= kept < len(past.committed) and old[kept + 1] == past.committed[kept][1]:
-            return True
+        if 0 <= kept < len(past.committed):
+            commit_term, entry = past.committed[kept]
+            if old[kept + 1] == entry and must_keep(old, term, commit_term):
+                return True
     return False
 
 

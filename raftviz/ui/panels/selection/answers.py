@@ -165,7 +165,9 @@ class Answers(QWidget):
         moment, word = session.moment, "unknown" if self.found or self._problem else _SEARCHING
         if _is_surely_committed(moment, entry):
             word = "no"
-            self.reasons.show_plain("It is committed, so every later leader has it (§5.4).")
+            self.reasons.show_plain(
+                "It is committed, so every leader of a future term has it (§5.4)."
+            )
         elif self.found and self.found.knows_only_elections:
             self.reasons.show_plain(str(self.found.origin.reason))
         for number, fate in enumerate(self.found.fates if self.found and word != "no" else ()):

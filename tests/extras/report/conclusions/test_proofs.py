@@ -99,6 +99,7 @@ CLEAN = {
     "S1 C5, S1 start, S1 C3": "",
     "S1 T2 C5, S1 T2 C0": "",
     "S1 T2 C5, S2 leader T2 I4": "",
+    "S2 T1 I2 C0, S1 leader T3 I3 C3, S5 leader T2 I1, S2 T2 I1 C0": "",
     "S1 T2 VS1, S1 leader T2, S1 follower T2 VS2, S2 leader T2": "vote_can_move = true",
     "S1 candidate T3, S1 follower T2": "candidate_may_pre_vote = true",
 }

@@ -2,7 +2,9 @@
 
 import pytest
 
+from raftviz.core.explain.effects import effects_since, is_uncounted_copy
 from raftviz.core.reference.catalogue import CHANGES, place_of
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.variants import VARIANTS
 from raftviz.raft.variants.proofs.arguments import ON_ALL_SERVERS, safety_argument, written_argument
@@ -36,6 +38,16 @@ def test_each_story_of_an_unsafe_alternative_opens_with_harm_at_its_end() -> Non
         for change, it in ANSWERS
         if it.safety is Safety.UNSAFE and not harm_at_end(open_story(it.story))
     ] == []
+
+
+@pytest.mark.slow
+def test_no_story_contains_the_legal_overwrite_of_an_uncounted_copy() -> None:
+    for change, answer in ANSWERS:
+        session = open_story(answer.story)
+        session.go_to_end()
+        for effect in effects_since(0, session.moment):
+            if effect.kind is MilestoneKind.OVERWRITE:
+                assert not is_uncounted_copy(effect.entries[0], effect, session.moment), change
 
 
 def test_each_story_has_at_most_14_moves() -> None:
