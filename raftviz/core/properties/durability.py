@@ -9,14 +9,18 @@ from collections.abc import Mapping
 import attrs
 
 from raftviz.core.properties.check_context import Breach, CheckContext, log_holds, must_keep
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import known_cluster, known_variants
 from raftviz.core.sim.proven_rules import checked_quorums
+from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.raft import messages
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.quorum import Configuration, has_voters, is_quorum, majority, majority_text
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader, Persistent, Server
+from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 
 _NOTHING: Mapping[int, int] = {}
@@ -58,16 +62,15 @@ def commit_quorum(context: CheckContext) -> Breach | None:
     for configuration in used:
         if is_quorum(holders, configuration):
             return None
-    needed = _fewer_copies(context)
-    if has_voters(holders, used[0], needed):
+    if has_voters(holders, used[0], _fewer_copies(context)):
         return None
     return Breach(
         say(
-            "{leader} <committed> {index:entry}, but {copies}. {needed}.",
+            "{leader} <committed> {index:entry}, but {copies}. {needed}",
             leader=context.naming.mention(leader.id),
             index=index,
             copies=_copies_text(holders, context.naming),
-            needed=_needed_words(used[0], needed),
+            needed=paragraph(_needed_text(context, used[0], holders), _rule_text(context, used[0])),
         ),
         frozenset({leader.id, *holders}),
         context.entry_event(index, term),
@@ -100,10 +103,30 @@ def _fewer_copies(context: CheckContext) -> int | None:
     return quorums.fewest_copies if quorums and quorums.fewest_copies < usual else None
 
 
-def _needed_words(configuration: Configuration, copies: int | None) -> Text:
-    if copies:
-        return f"The changed rule needs {counted(copies, 'copy')}"
-    return say("A <majority> is {majority}", majority=_majority_words(configuration))
+def _needed_text(context: CheckContext, members: Configuration, holders: list[int]) -> Text:
+    """Say how many copies the property needs, and which of the ``holders`` do not count."""
+    if copies := _fewer_copies(context):
+        needed: Text = f"The changed rule needs {counted(copies, 'copy')}"
+    else:
+        needed = say("A <majority> is {majority}", majority=_majority_words(members))
+    uncounted = [server for server in holders if not members.has_vote(server)]
+    template = "{needed}, not counting {uncounted}." if uncounted else "{needed}."
+    return say(template, needed=needed, uncounted=context.naming.mentions(uncounted))
+
+
+def _rule_text(context: CheckContext, members: Configuration) -> Text:
+    """If the voters have changed, say how many of their copies a written condition needs."""
+    facts, leader = context.facts, context.new
+    moment = Moment(facts.history, facts.branch, context.number + 1, context.record.time_us)
+    has_changed = members.outgoing or members.voters != facts.initial_configuration.voters
+    written = {*known_variants(moment)(leader.id)} - VARIANTS.keys()
+    if not (has_changed and written):
+        return ""
+    count = count_quorum(known_cluster(moment, leader.id), leader, Counted.COPIES, members=members)
+    if count.needs_majority or not count.is_plain:
+        return ""
+    noun = "copy" if [group.needed for group in count.groups] == [1] else "copies"
+    return f"With the present voters, the changed rule needs {count.needed_text} {noun}."
 
 
 def _majority_words(configuration: Configuration) -> Text:
@@ -147,12 +170,12 @@ def durable_commits(context: CheckContext) -> Breach | None:
     return Breach(
         say(
             "The disk of {me} lost {index:entry}, although {server} knew that this entry was "
-            "<committed>. Now {copies}. {needed}.",
+            "<committed>. Now {copies}. {needed}",
             me=context.naming.mention(me),
             index=index,
             server=context.naming.mention(known.server),
             copies=_copies_text(holders, context.naming),
-            needed=_needed_words(context.configuration_of(context.new), needed),
+            needed=_needed_text(context, context.configuration_of(context.new), holders),
         ),
         frozenset({me, known.server, *holders}),
         known.event,

@@ -9,9 +9,9 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from functools import lru_cache
 
-from raftviz.core.sim.actions.types import ChangeMembers
+from raftviz.core.sim.actions.types import ChangeMembers, SetLearners
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.run_proof import RunProof, RunQuorums
@@ -97,10 +97,9 @@ def _extensions(history: History, branch: Branch, count: int) -> Iterator[Extens
     """Yield the extensions that the run has used. Their effects can last after they are disabled."""
     settings, networks = history.settings, [history.start.network]
     for record in branch.acts(0, count):
-        event = record.event
         if isinstance(record.after, Network):
             networks.append(record.after)
-        if isinstance(event, Acted) and isinstance(event.act, ChangeMembers) and not event.note:
+        if _changes_voters(record, settings.configuration.voters):
             yield Extension.MEMBERS
     for host in history.start.hosts.values():
         log = host.server.log
@@ -110,6 +109,19 @@ def _extensions(history: History, branch: Branch, count: int) -> Iterator[Extens
         for server in (0, *network.overrides):
             reads = network.current_options(settings.options, server).reads
             yield from _READ_EXTENSIONS.get(reads, (Extension.FAST_READS,))
+
+
+def _changes_voters(record: Record, voters: tuple[int, ...]) -> bool:
+    """Return whether an action can lead to other voters. A voter that becomes a learner loses its vote."""
+    event = record.event
+    if not isinstance(event, Acted) or event.note:
+        return False
+    if isinstance(event.act, SetLearners):
+        # A role, such as “leader”, can stand for a voter.
+        return any(
+            not isinstance(learner, int) or learner in voters for learner in event.act.learners
+        )
+    return isinstance(event.act, ChangeMembers)
 
 
 @lru_cache(maxsize=256)

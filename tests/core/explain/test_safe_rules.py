@@ -14,10 +14,12 @@ from raftviz.core.sim.moment_counts import known_variants
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
+from tests.core.session.stories import played
 from tests.core.sim.worlds import do, run, wait
 
 FLEXIBLE = "wins: votes >= 4", "commits: copies >= 2 and entryTerm == currentTerm"
 WINS, COMMITS = (f'variant-on "{rule}"' for rule in FLEXIBLE)
+HALF = "commits: 2 * copies >= servers and entryTerm == currentTerm"
 REPLACE_S1 = "partition S1 S2", "timeout S3"
 
 
@@ -53,6 +55,8 @@ def test_safe_quorums_violate_nothing(switches: tuple[str, ...]) -> None:
         (COMMITS,),
         (f"{WINS} for S1", COMMITS),
         (WINS, COMMITS, "members S1 S2 S3 S4"),
+        (WINS, COMMITS, "learners S5"),
+        (WINS, COMMITS, "learners leader"),
         (COMMITS, "timeout S2", WINS),
         (*REPLACE_S1, WINS, COMMITS),
         (*REPLACE_S1, WINS, COMMITS, "request x=1 to S1", "heal"),
@@ -119,3 +123,20 @@ def test_a_hidden_bug_does_not_show_its_quorums() -> None:
     world, _ = half_commits()
     world.history.hidden_variants = frozenset({"even_majority"})
     assert quorums_at(now(world)) is None
+
+
+def test_the_proof_covers_a_learner_that_never_had_a_vote() -> None:
+    actions = "timeout S1\nrun 100ms\nlearners S5\nrun 100ms"
+    assert quorums_at(played(f'raft 1\ncluster 5 members=4\nvariant "{HALF}"\n{actions}').moment)
+
+
+@pytest.mark.parametrize("change", ["learners S3 S4", "members S1 S2"])
+def test_a_violation_counts_the_copies_for_the_present_voters(change: str) -> None:
+    _, violations = after(change, "partition S1", "request x=1 to S1", variants=(HALF,), servers=4)
+    assert str(violations[-1].explanation).endswith("the changed rule needs 1 copy.")
+
+
+def test_a_violation_names_the_copies_that_do_not_count() -> None:
+    actions = "learners S3 S4", "disk 50ms for S1", "partition S1 S3", "option parallel_write on"
+    _, violations = after(*actions, "request x=1 to S1", variants=(HALF,), servers=4)
+    assert "2 servers, not counting S3." in str(violations[-1].explanation)
