@@ -6,6 +6,7 @@ from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.explain.receipts import ticket_holder
+from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.events import Delivered, TimedOut
@@ -327,7 +328,9 @@ class EffectText:
         servers = holders(last, moment, moment.count)
         # The sentence stays below the stage while further copies arrive.
         template = "By then, {servers} had"
-        template += " the last one." if self._effect.entries[1:] else " it."
+        template += " the last one" if self._effect.entries[1:] else " it"
+        saving = self._saving_leader() if self._concludes else ()
+        template += ", but {saving} was still saving it." if saving else "."
         count = self._copy_count(servers)
         # A leader does not count the copies of an entry from an earlier term (§5.4.2).
         is_counted = last.term == self._effect.term and count.is_plain
@@ -343,7 +346,15 @@ class EffectText:
             servers=self._names(servers),
             needed=count.needed_text,
             uncounted=self._names(count.uncounted),
+            saving=self._names(saving),
         )
+
+    def _saving_leader(self) -> tuple[int, ...]:
+        """Return the sender of the entries, if it still writes the last one to its disk (dissertation §10.2.1)."""
+        host, last = hosts_at(self._moment).get(self._effect.source), self._effect.entries[-1]
+        if not (host and host.disk.writes and host.server.log.term_at(last.index) == last.term):
+            return ()
+        return () if log_holds(host.disk.durable.log, last.index, last.term) else (host.id,)
 
     def _loss(self) -> Phrase:
         moment, number, (first, *later) = self._moment, self._effect.number, self._effect.entries

@@ -5,6 +5,7 @@ import pytest
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.outcomes import headline, moment_headline
+from raftviz.core.explain.point import resting_point
 from raftviz.core.explain.story import Story
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
@@ -172,6 +173,23 @@ def test_a_commit_tells_equal_commands_apart():
 def test_a_server_has_the_entries_in_its_snapshot():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S2; compact S2"
     assert "By then, S1, S2, S3 and S4 had it" in sentence(board(f"{moves}; copy S1 -> S4 up to 1"))
+
+
+@pytest.mark.parametrize(
+    ("size", "disks", "wait", "is_saving"),
+    [
+        (3, "disk 200ms for S1", "until acknowledged(2) == 1", True),
+        (4, "disk 200ms for S1", "until acknowledged(2) == 2", True),
+        (3, "disk 200ms", "run 50ms", True),
+        (3, "disk 200ms for S2", "run 50ms", False),
+    ],
+)
+def test_a_caption_about_copies_says_if_the_leader_still_saves(size, disks, wait, is_saving):
+    session = played(
+        f"raft 1\ncluster {size} parallel_write=on\ntimeout S1\nrun 200ms\n{disks}\n"
+        f"crash S3\nrequest x=1 to S1\n{wait}"
+    )
+    assert ("but S1 was still saving it." in resting_point(session).headline.sentence) == is_saving
 
 
 def test_the_copy_of_a_learner_is_not_counted():
