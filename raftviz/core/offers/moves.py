@@ -7,6 +7,7 @@ import attrs
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.moves.election import ShownElection, election_at
 from raftviz.core.explain.moves.titles import move_title, needs_snapshot
+from raftviz.core.explain.vote_states import Votes
 from raftviz.core.offers.clients import repetition
 from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.session.selection import PickedEntry
@@ -48,11 +49,12 @@ def all_votes_offer(moment: Moment, candidate: int) -> Offer:
 
 def unasked_voters(moment: Moment, election: ShownElection) -> tuple[int, ...]:
     """Return the servers that a candidate's request has not reached, and to which it is not on its way."""
-    links = {(flight.source, flight.target) for flight in moment.state.flights.values()}
+    asked = Votes.of(moment.state).asked
     return tuple(
         server
         for server in election.unasked
-        if server not in election.answers and (election.candidate, server) not in links
+        if server not in election.answers
+        and (election.candidate, server, election.term) not in asked
     )
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
@@ -97,13 +98,28 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
     if not state.is_whiteboard or election.prospect in (Prospect.OPEN, Prospect.WON):
         return
     if secrecy.hides_conclusions:  # Only count the answers that the other rows show.
-        refusals = sum(not answer.is_granted for answer in election.answers.values())
-        if 2 * refusals >= (servers := len(state.cluster.hosts)):
-            lines = f"{candidate} is not elected", f"{refusals} of {servers} refused"
-            yield election.candidate, lines
+        if refusals := _deciding_refusals(state, election):
+            yield election.candidate, (f"{candidate} is not elected", refusals)
     elif not election.is_going_on:
         when = " now" if election.prospect is Prospect.UNREACHABLE else ""
         yield election.candidate, (f"{candidate} cannot win{when}",)
+
+
+def _deciding_refusals(state: StageState, election: ShownElection) -> str:
+    """Return a text such as “3 of 5 refused”, if the other voters are too few to elect the candidate."""
+    rules, candidate = (
+        ElectionRules.at(state.moment),
+        state.moment.state.hosts[election.candidate].server,
+    )
+    refusing = {voter for voter, answer in election.answers.items() if not answer.is_granted}
+    count = rules.count(candidate, state.moment.state.hosts.keys() - refusing)
+    if rules.can_win(candidate, count.agreed, refusing):
+        return ""
+    nouns = (" old voters", " new voters") if count.members.outgoing else ("",)
+    for noun, group in zip(nouns, count.groups, strict=True):
+        if group.missing != 0 and (refused := refusing.intersection(group.voters)):
+            return f"{len(refused)} of {len(group.voters)}{noun} refused"
+    return ""
 
 
 def _has_won_without(state: StageState, election: ShownElection, voter: str) -> bool:

@@ -299,6 +299,44 @@ def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals()
     )
 
 
+@pytest.mark.parametrize(
+    ("cluster", "moves", "counts"),
+    [
+        ("5 members=3", "elect S1 with S2; elect S3 with S1 S2", ["2 of 3 refused"]),
+        ("5 members=3", "elect S1 with S2 S4; elect S3 with S1 S2 S4", ["2 of 3 refused"]),
+        (
+            '5\nvariant "wins: votes >= 4"',
+            "elect S1 with S2; elect S3 with S1 S2",
+            ["2 of 5 refused"],
+        ),
+        (
+            '5\nvariant "wins: votes >= 2"',
+            "elect S1 with S2 S4; crash S5; elect S3 with S1 S2 S4",
+            [],
+        ),
+    ],
+)
+def test_refusals_are_counted_by_the_voters_and_the_rule(cluster, moves, counts):
+    session = board(moves, cluster)
+    session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    note = offers_of(session).table.rows[2].note
+    assert [line for line in (note.lines if note else ()) if line.endswith("refused")] == counts
+
+
+@pytest.mark.parametrize(
+    "moves",
+    [
+        "elect S1 with S2 S3 S4; copy S1 -> S2 but hold response; elect S2; elect S2",
+        "elect S1 with S2 S3 S4; elect S2 with S1 but hold request; elect S2",
+    ],
+)
+def test_another_held_message_does_not_keep_a_server_from_being_asked(moves):
+    offers = offers_of(board(moves, "6"), LogsRoom(900, 640, has_buttons=True)).all
+    buttons = {offer.server: offer.move for offer in offers if offer.place == "note"}
+    assert buttons[2] == acts.ReachVoters(2, (1, 3, 4, 5, 6))
+    assert buttons[1] == acts.ReachVoters(2, (1,))
+
+
 def test_short_commands_leave_room_for_a_long_one():
     session = board(f"{COMMITTED}; request pay=1; request c=1; request d=1; request e=1")
     grid = offers_of(session, LogsRoom(836, 600, 18, 18, is_slide=True)).grid
