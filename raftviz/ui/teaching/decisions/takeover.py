@@ -18,6 +18,8 @@ from raftviz.ui.teaching.stories.player import StoryPlayer
 _MOST_TELLING = (d.STEP_DOWN, d.VOTE, d.LEAD, d.DELETE, d.COMMIT, d.ACCEPT, d.SAVE)
 """If a message leads to several decisions, the user makes the first of these."""
 
+CHANGED_RULES = "You cannot take over a server while a rule is changed, because your answers are judged by Raft's rules."
+
 
 def obstacle(session: Session) -> str:
     """Return a sentence that says why the user cannot take over a server now, or an empty text."""
@@ -28,6 +30,8 @@ def obstacle(session: Session) -> str:
     of_lesson = session.spoilers.of_lesson
     if of_lesson is not None and of_lesson().hides_conclusions:
         return "Answer the question of the lesson before you take over a server."
+    if session.moment.network.all_variants:
+        return CHANGED_RULES
     return ""
 
 
@@ -153,8 +157,10 @@ class Takeover(QObject):
         if not self.server or controller.session is not session:
             return
         self._end_what_if()
-        if controller.comparing.beside is not None or obstacle(session):
+        if (reason := obstacle(session)) or controller.comparing.beside is not None:
             self.end()
+            if reason:
+                controller.show_status(reason)
             return
         if self.answered is not None and not self._is_past(self._decided):
             self._forget_answer()

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.core.reference.catalogue import raft_sentence
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
@@ -13,6 +14,7 @@ from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
 from raftviz.core.sim.events import Acted
 from raftviz.raft.rules import RULES
 from raftviz.tools.consequences.future import HARMS
+from raftviz.ui.teaching.decisions import takeover
 from raftviz.ui.teaching.decisions.cards import VerdictCard
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.review import show_review
@@ -240,6 +242,36 @@ def test_own_rules_prevent_a_takeover(person: Person) -> None:
     person.window.command_actions["take-over"].trigger()
     assert not panel(person).takeover.server
     assert person.status
+
+
+@pytest.mark.parametrize("change", ['"wins: votes >= 3"', "commit_needs_all for S3"])
+def test_changed_rules_prevent_a_takeover(person: Person, change: str) -> None:
+    panel(person).takeover.end()
+    person.session.dispatch(act_from_text(f"variant-on {change}", 3))
+    person.window.controller.select(PickedServer(2))
+    person.window.command_actions["take-over"].trigger()
+    assert not panel(person).takeover.server
+    assert person.status == takeover.CHANGED_RULES
+
+
+def test_a_change_of_a_rule_ends_a_takeover_and_says_why(person: Person) -> None:
+    play(person)
+    person.window.controller.dispatch(act_from_text("variant-on commit_needs_all", 3))
+    assert not panel(person).takeover.server
+    assert person.status == takeover.CHANGED_RULES
+
+
+def test_a_file_can_decide_under_changed_rules() -> None:
+    scenario = """raft 1
+cluster 5
+variant "wins: votes >= 4"
+timeout S3
+until votes(S3) == 2
+decide RequestVoteResponse * -> S3 with lead yes
+"""
+    session = Session.of_scenario(parse_scenario(scenario))
+    session.go_to_end()
+    assert session.moment.state.hosts[3].server.leader_id == 3
 
 
 def test_between_decisions_a_click_shows_the_actions_of_a_server(person: Person) -> None:
