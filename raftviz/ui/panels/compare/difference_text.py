@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.compare.action_differences import ActionDifference, action_differences
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.root_cause import CauseKind, CauseLink, cause_chain, counterpart_flight
 from raftviz.core.compare.state_differences import RULES, differing_fields, value_of
@@ -12,12 +13,11 @@ from raftviz.core.explain.bug_text import titled_reasons
 from raftviz.core.explain.event_text import event_sentence, field_name, lost_words, message_words
 from raftviz.core.explain.field_text import field_words, value_words, whose_words
 from raftviz.core.explain.hidden_ideas import LATER_LESSON, shown_text
-from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.types import Action, MessageAction
+from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.units import ms_text
-from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import Message
 from raftviz.raft.reasons import Explanation
@@ -63,31 +63,42 @@ def divergence_text(comparison: Comparison, sides: Sides) -> Text:
     if kind is not Side.BOTH:
         event = event.replaced(ACTION_LABEL, "")
     label = say("{where}: {event}", where=_where(comparison, 0, sides), event=event)
+    first = _action_at(comparison, 0)
+    if first and first.is_in_both:
+        label = _action_words(comparison, first, sides)
     text = say("The branches diverge at {when} ms. {label}.", when=when, label=capitalized(label))
-    action = "" if kind is Side.BOTH else _first_action(comparison, kind.other)
-    only = (
-        say("Only in {side}: {action}.", side=sides.of(kind.other), action=action) if action else ""
-    )
-    return paragraph(text, only)
+    if kind is Side.BOTH:
+        return text
+    others = action_differences(comparison, kind.other).values()
+    untold = (other for other in others if other.other_us != comparison.time_us(0))
+    # An action that one branch lacks says more than one that it has at another time.
+    action = min(untold, key=lambda other: other.other_us is not None, default=None)
+    if action is None:
+        return text
+    return paragraph(text, say("{action}.", action=_action_words(comparison, action, sides)))
 
 
-def _first_action(comparison: Comparison, kind: Side) -> Text:
-    """Describe the first action that only one branch contains. If there is none, return ""."""
-    others = _actions(comparison, kind.other)
-    for key, (event, part) in _actions(comparison, kind).items():
-        if key not in others:
-            return event_words(event, part, naming=_naming(comparison, kind))
-    return ""
+def _action_at(comparison: Comparison, index: int) -> ActionDifference | None:
+    """If the difference at ``index`` is an action of one side, return how the other side differs."""
+    difference = comparison[index]
+    if difference.kind is Side.BOTH:
+        return None
+    return action_differences(comparison, difference.kind).get(difference.at(difference.kind))
 
 
-def _actions(comparison: Comparison, kind: Side) -> dict[tuple[int, Action], tuple[Acted, Address]]:
-    """Return the actions of one branch since the two branches diverged."""
-    branch = comparison.branch_on(kind).branch
-    return {
-        (record.time_us, without_message_id(record.event.act)): (record.event, record.part)
-        for record in reversed(list(branch.acts(comparison.shared, len(branch))))
-        if isinstance(record.event, Acted)
-    }
+def _action_words(comparison: Comparison, action: ActionDifference, sides: Sides) -> Phrase:
+    """Describe an action, and say which branches have it."""
+    record = comparison.branch_on(action.side).branch[action.number]
+    assert isinstance(record.event, Acted)
+    words = event_words(record.event, record.part, naming=_naming(comparison, action.side))
+    if action.other_us is None:
+        template = (
+            "More often in {side}: {words}" if action.is_in_both else "Only in {side}: {words}"
+        )
+        return say(template, side=sides.of(action.side), words=words)
+    times = {action.side: record.time_us, action.side.other: action.other_us}
+    both = sides.both(*(f"at {ms_text(times[side])} ms" for side in (Side.LEFT, Side.RIGHT)))
+    return say("In both branches, at different times: {words} ({both})", words=words, both=both)
 
 
 def _where(comparison: Comparison, index: int, sides: Sides) -> str:
@@ -222,12 +233,21 @@ def link_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink
         case CauseKind.START:
             return first_cause(comparison)
         case _:
-            return (
-                "This is the first difference between the branches."
-                if index == 0
-                else "This action was performed in only one of the branches."
-            )
+            return _origin_text(comparison, sides, index)
     return say("{words}. See the cause below.", words=words)
+
+
+def _origin_text(comparison: Comparison, sides: Sides, index: int) -> str:
+    """Describe a difference with which a list of causes ends."""
+    action = _action_at(comparison, index)
+    if action and action.other_us is not None:
+        other, when = sides.of(action.side.other), ms_text(action.other_us)
+        return f"In {other}, this action was performed at {when} ms."
+    if index == 0:
+        return "This is the first difference between the branches."
+    if action and action.is_in_both:
+        return f"This action was performed more often in {sides.of(action.side)}."
+    return "This action was performed in only one of the branches."
 
 
 def first_cause(comparison: Comparison) -> str:
