@@ -7,7 +7,6 @@ import attrs
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.moves.election import ShownElection, election_at
 from raftviz.core.explain.moves.titles import move_title, needs_snapshot
-from raftviz.core.explain.vote_states import Votes
 from raftviz.core.offers.clients import repetition
 from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.session.selection import PickedEntry
@@ -15,6 +14,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes, reachable, whole_copy
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.history import Moment, State
+from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.server import Candidate, Leader
 
 _MOST_PARTIAL = 8
@@ -49,7 +49,11 @@ def all_votes_offer(moment: Moment, candidate: int) -> Offer:
 
 def unasked_voters(moment: Moment, election: ShownElection) -> tuple[int, ...]:
     """Return the servers that a candidate's request has not reached, and to which it is not on its way."""
-    asked = Votes.of(moment.state).asked
+    asked = {
+        (flight.source, flight.target, flight.message.term)
+        for flight in moment.state.flights.values()
+        if isinstance(flight.message, RequestVoteRequest)
+    }
     return tuple(
         server
         for server in election.unasked
