@@ -796,6 +796,13 @@ def test_pip_gets_the_proxy_but_no_variable_that_keeps_packages_out_of_the_envir
     assert seen & {"PIP_PROXY", "PYTHONPATH", *unwanted} == {"PIP_PROXY"}
 
 
+@pytest.mark.slow
+def test_pip_is_told_the_folder_of_the_environment(start: Start) -> None:
+    start()
+
+    assert f"--prefix={start.clone.resolve() / '.venv'} " in start.calls.read_text()
+
+
 @pytest.mark.posix("needs file permissions")
 @pytest.mark.skipif(
     hasattr(os, "geteuid") and os.geteuid() == 0, reason="root may write everywhere"

@@ -120,7 +120,8 @@ def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
     own = _run([python, "-P", "-c", "import pip"], env=_pip_environment()).returncode == 0
     pip = ["-m", "pip"] if own else ["-m", "pip", "--python", python]
     options = ["--disable-pip-version-check", "--no-input", "--progress-bar", "off"]
-    options += ["--no-user", "--target=", "--prefix="]  # pip.conf can name another place, too
+    # The file pip.conf can name another place, too.
+    options += ["--no-user", "--target=", f"--prefix={venv.resolve()}"]
     options += ["--editable", f"{clone}{extra}"]
     log = venv / "set-up.log"
     command = [python if own else python_program(), "-P", *pip, "install", *options]
