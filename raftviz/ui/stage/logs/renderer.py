@@ -1,6 +1,8 @@
 """Keeps the picture of the rows as one image, which a frame copies if no row has changed."""
 
-from PySide6.QtCore import QRectF
+from math import ceil
+
+from PySide6.QtCore import QRectF, QSize
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
 from raftviz.ui.base.theme.chart_style import Style
@@ -21,7 +23,8 @@ class LogsRenderer:
     def paint(self, painter: QPainter, area: QRectF, pieces: list[Piece]) -> None:
         """Paint the rows. If the image already shows these pieces, only copy it."""
         ratio = painter.device().devicePixelRatio()
-        size = (area.size() * ratio).toSize()
+        # Qt rounds each edge of a widget separately. So at 125 %, a height of 581.25 can cover 582 pixels.
+        size = QSize(ceil(area.width() * ratio), ceil(area.height() * ratio))
         if self._image.size() != size or self._image.devicePixelRatio() != ratio:
             self._image, self._painted = QPixmap(size), None
             self._image.setDevicePixelRatio(ratio)
