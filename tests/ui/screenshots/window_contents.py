@@ -36,7 +36,11 @@ def _is_seen(widget: QWidget) -> bool:
 
 
 def _place_of(widget: QWidget, window: MainWindow) -> str:
-    """Say on which sides of the stage a panel is."""
+    """Say on which side of the stage a panel is.
+
+    A column beside the stage divides its height independently. Whether one of its panels ends above the
+    stage depends on the font, so left and right take precedence.
+    """
     stage = window.stage
     box = widget.rect().translated(stage.mapFromGlobal(widget.mapToGlobal(QPoint())))
     sides = {
@@ -45,7 +49,7 @@ def _place_of(widget: QWidget, window: MainWindow) -> str:
         "above": box.bottom() < 0,
         "below": box.top() >= stage.height(),
     }
-    return " ".join(side for side, is_there in sides.items() if is_there)
+    return next((side for side, is_there in sides.items() if is_there), "")
 
 
 def _ring_lines(ring: RingDisplay) -> Iterator[str]:
