@@ -4,7 +4,6 @@ A simulation is a session that always shows the end of its branch. Each change i
 language, so a program can do what a scenario can do, and gets the same error messages.
 """
 
-import textwrap
 import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
@@ -41,6 +40,7 @@ from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.units import in_ms
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
+from raftviz.system.text_rules import elided
 
 # Many programs need no files and no sentences, so these modules are imported when they are used.
 # ruff: noqa: PLC0415
@@ -316,7 +316,7 @@ class Simulation:
     def __repr__(self) -> str:
         session = self._session
         facts = [
-            *([repr(textwrap.shorten(session.title, 60))] if session.title else []),
+            *([repr(elided(session.title, 60))] if session.title else []),
             counted(len(session.moment.servers), "server"),
             "recording" if session.is_recording else f"seed {session.history.settings.seed}",
             f"at {self.time_ms:.1f} ms",

@@ -3,6 +3,7 @@
 from math import inf
 
 from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.text_wrap import line_parts
 
 _NARROW = " .,:;·()'’fijlrt"
 
@@ -13,6 +14,9 @@ class FixedTypeface:
     def width(self, text, size, *, bold=False) -> float:
         ems = sum(0.3 if letter in _NARROW else 0.57 for letter in text)
         return ems * size * (1.07 if bold else 1)
+
+    def line_parts(self, text) -> tuple[str, ...]:
+        return line_parts(text)
 
     def without_middle(self, text, size, most, *, bold=False) -> str:
         return text if self.width(text, size, bold=bold) <= most else f"{text[:1]}…{text[-1:]}"

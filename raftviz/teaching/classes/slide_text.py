@@ -11,6 +11,7 @@ from itertools import takewhile
 
 import attrs
 
+from raftviz.system.wide_text import SENTENCE_END, width_in_letters
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
@@ -23,12 +24,12 @@ CAPTION_SCALE = 1.35
 """How much larger the title and the sentence are than without slides."""
 
 _LONGEST_CAPTION = 200
-"""The number of characters that fit below the picture in large text."""
+"""The number of Latin letters that fit below the picture in large text."""
 
 _LONGEST_IN_COLUMN = 330
-"""A question with more characters in its text and its choices needs a wide column."""
+"""A question with more Latin letters in its text and its choices needs a wide column."""
 
-_SENTENCE_START = re.compile(r"(?<=[.?!])(?=\s)|(?=\n\n|\n[-*] )")
+_SENTENCE_START = re.compile(rf"{SENTENCE_END.pattern}|(?=\n\n|\n[-*] )")
 
 
 @attrs.frozen
@@ -146,7 +147,7 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
 
 def _needs_column(text: SlideText) -> bool:
     has_sliders = bool(text.step and text.step.story)
-    return text.has_column or has_sliders or len(text.caption) > _LONGEST_CAPTION
+    return text.has_column or has_sliders or width_in_letters(text.caption) > _LONGEST_CAPTION
 
 
 def _in_column(text: SlideText) -> SlideText:
@@ -176,7 +177,7 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
         explains = not sentence or (slide.moment is not None and not is_generated)
         return SlideText("", sentence, blocks, max(answered), explains)
     caption = sentence or _plain_text(blocks)
-    if caption and len(caption) <= _LONGEST_CAPTION and slide.has_cluster:
+    if caption and width_in_letters(caption) <= _LONGEST_CAPTION and slide.has_cluster:
         return SlideText(caption=caption)
     return SlideText(sentence=sentence, blocks=blocks)
 
@@ -193,12 +194,12 @@ def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
         return True
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
     if slide.run is None or question is None:
-        return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
+        return sum(map(width_in_letters, prose)) > 2 * _LONGEST_IN_COLUMN
     if text.explains and slide.picture == "figure":  # Without a ring, the picture can give up room.
         prose.append(question.because)
     choices = question.choices(slide.run.lesson.servers).values()
     return (
-        sum(map(len, (*map(without_pointers, prose), question.question, *choices)))
+        sum(map(width_in_letters, (*map(without_pointers, prose), question.question, *choices)))
         > _LONGEST_IN_COLUMN
     )
 

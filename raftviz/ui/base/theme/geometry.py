@@ -7,6 +7,8 @@ from functools import lru_cache
 from math import hypot
 from typing import NamedTuple
 
+from raftviz.system.wide_text import is_wide
+
 
 class Box(NamedTuple):
     """A rectangle: its upper left corner, its width and its height."""
@@ -135,5 +137,10 @@ def text_width(text: str, size: float, *, bold: bool = False) -> float:
     The result can be too large, but hardly ever too small. Only Qt knows the exact width, and this
     module must not depend on Qt.
     """
-    ems = sum(_WIDTHS.get(c, _CAPITAL if c.isupper() else _USUAL) for c in text)
-    return ems * size * (1.11 if bold else 1.0) + 2.0
+    return sum(map(_width_in_ems, text)) * size * (1.11 if bold else 1.0) + 2.0
+
+
+def _width_in_ems(character: str) -> float:
+    if is_wide(character):
+        return 1.0
+    return _WIDTHS.get(character, _CAPITAL if character.isupper() else _USUAL)

@@ -29,6 +29,7 @@ from raftviz.ui.base.theme.primitives import (
     Point,
     Stroke,
 )
+from raftviz.ui.base.theme.text_wrap import line_parts
 
 _STEPS: Mapping[str, Callable[..., None]] = {
     "move": QPainterPath.moveTo,
@@ -144,6 +145,10 @@ class QtTypeface:
     def width(self, text: str, size: float, *, bold: bool = False) -> float:
         """Return the width of a text."""
         return _width(self.family, text, size, bold=bold)
+
+    def line_parts(self, text: str) -> tuple[str, ...]:
+        """Split a text wherever a line can end."""
+        return line_parts(text)
 
     def without_middle(self, text: str, size: float, most: float, *, bold: bool = False) -> str:
         """Return a text that is at most ``most`` wide."""

@@ -64,6 +64,9 @@ class Typeface(Protocol):
     def width(self, text: str, size: float, *, bold: bool = False) -> float:
         """Return the width of a text."""
 
+    def line_parts(self, text: str) -> tuple[str, ...]:
+        """Split a text wherever a line can end."""
+
     def without_middle(self, text: str, size: float, most: float, *, bold: bool = False) -> str:
         """Return a text that is at most ``most`` wide. If necessary, “…” replaces its middle."""
 

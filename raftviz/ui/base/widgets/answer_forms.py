@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Mapping
 from functools import partial
-from textwrap import shorten
 
 import attrs
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.ui.base.theme.text_wrap import shortened_to_fit, single_spaced
 from raftviz.ui.base.widgets.buttons import (
     BUTTON_PADDING_PX,
     CodeButton,
@@ -89,7 +89,9 @@ class AnswerForm(QWidget):
     def _show_mark(self) -> None:
         value, button = self.value, self.confirm
         text = "Answer" if value is None else f"Answer: {self._words(value)}"
-        button.setText(shorten(text, _LONGEST_WORDS, placeholder="…"))
+        button.setText(
+            shortened_to_fit(single_spaced(text), lambda start: len(start) <= _LONGEST_WORDS)
+        )
         button.setAccessibleName(text)
         button.setEnabled(value is not None)
         button.setHidden(self._is_quiet and self._mark.value is None)

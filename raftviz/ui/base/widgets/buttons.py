@@ -1,6 +1,5 @@
 """Functions that create buttons and check boxes, and buttons for the answers to a question."""
 
-import re
 from collections.abc import Callable
 from textwrap import wrap
 
@@ -11,6 +10,7 @@ from PySide6.QtGui import QAction, QKeyEvent, QPainter, QPaintEvent, QResizeEven
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.widgets.plain_text import literal
 
 
@@ -157,14 +157,7 @@ class WrappingButton(OptionButton):
 
     def _lines(self, room: int) -> list[str]:
         """Return the lines of the text. Each of them is at most ``room`` pixels wide, if possible."""
-        lines = [""]
-        for word in re.findall(r"[\S\xa0]+", self._text):
-            longer = f"{lines[-1]} {word}".strip()
-            if lines[-1] and self.fontMetrics().horizontalAdvance(longer) > room:
-                lines.append(word)
-            else:
-                lines[-1] = longer
-        return lines
+        return wrapped_lines(self._text, room, self.fontMetrics().horizontalAdvance)
 
 
 class CodeButton(WrappingButton):

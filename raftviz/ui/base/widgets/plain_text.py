@@ -49,7 +49,7 @@ def literal(text: str) -> str:
 
 def with_full_stop(words: str) -> str:
     """If a text does not end with a punctuation mark, add a full stop."""
-    return words if not words or words[-1] in ".?!…" else f"{words}."
+    return words if not words or words[-1] in ".?!…。？！।؟" else f"{words}."
 
 
 def as_sentence(words: str) -> str:

@@ -11,6 +11,7 @@ import attrs
 
 from raftviz.core.sim.decisions.decision import BY_INDEX
 from raftviz.system.generators import result_of
+from raftviz.system.wide_text import is_wide
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
@@ -142,10 +143,18 @@ def _code_height(code: str, width: int) -> int:
 
 
 def _text_height(text: str, width: int, font: tuple[float, int], *, bold: bool = False) -> int:
-    """Return the height of a text whose lines are wrapped between words."""
+    """Return the height of a wrapped text."""
+
+    def fits(line: str) -> bool:
+        return text_width(line.rstrip(), font[0], bold=bold) <= width
+
     lines, line = 1, ""
     for word in text.split():
-        line = f"{line} {word}".lstrip()
-        if text_width(line, font[0], bold=bold) > width:
-            lines, line = lines + 1, word
+        # In a language without spaces, a line can end after nearly every character.
+        stays_whole = fits(word) and not any(map(is_wide, word))
+        for part in [word] if stays_whole else word:
+            line += part
+            if not fits(line):
+                lines, line = lines + 1, part
+        line += " "
     return lines * font[1]

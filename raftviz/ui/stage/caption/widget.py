@@ -18,9 +18,11 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.wide_text import SENTENCE_END
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.text_wrap import shortened_to_fit
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -83,11 +85,7 @@ class _Sentence(GlossaryLabel):
             self._is_fitting, self._factor = True, factor
             self.setFont(font)
             self._is_fitting = False
-        words = text.split(" ")
-        while len(words) > 1 and not self._fits(text, font):
-            words.pop()
-            text = " ".join([*words, "…"])
-        self.say(text)
+        self.say(shortened_to_fit(text, lambda start: self._fits(start, font), " …"))
 
     def _fits(self, text: str, font: QFont) -> bool:
         return self._height(text, font, self.width()) <= self.height()
@@ -276,8 +274,9 @@ class Caption(QFrame):
         room = area.height() - QFontMetrics(font, self).height()
         if self._is_on_slide:
             text = unbroken(text)
-            while ". " in text and self._sentence.height_in(text, width, area.height()) is None:
-                text = f"{text.rpartition('. ')[0]}."
+            ends = [end.start() for end in SENTENCE_END.finditer(text)]
+            while ends and self._sentence.height_in(text, width, area.height()) is None:
+                text = text[: ends.pop()]
         has_steps = self._decision is not None and not self._is_on_slide and self.hint.isHidden()
         if not self.hint.isHidden():
             box, wraps = QRect(0, 0, width, room), Qt.TextFlag.TextWordWrap

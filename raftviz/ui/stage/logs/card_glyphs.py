@@ -176,14 +176,14 @@ def _wrapped(
             placed.append((at, _SEPARATOR.lstrip() + part, line, x + typeface.width(" ", size)))
             x += wide
             continue
-        words = part.split()
-        while words:
-            starts = (" ".join(words[:count]) for count in range(len(words), 0, -1))
+        rest = " ".join(part.split())
+        while words := typeface.line_parts(rest):
+            starts = ("".join(words[:count]).rstrip() for count in range(len(words), 0, -1))
             text, line = first_fitting(starts, size, box.w, typeface, bold=at < bold), line + 1
             if not text or (line and (line + 1) * TEXT_LINE * size > box.h + 2):
                 return []
             placed.append((at, text, line, 0))
-            words, x = words[len(text.split()) :], typeface.width(text, size, bold=at < bold)
+            rest, x = rest[len(text) :].lstrip(), typeface.width(text, size, bold=at < bold)
     return placed
 
 

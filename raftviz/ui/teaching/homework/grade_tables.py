@@ -1,6 +1,5 @@
 """The tables of the grades: the students' points, the wrong answers of the class, and what to check."""
 
-import textwrap
 from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
@@ -14,6 +13,7 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.system.text_rules import alphabetical
+from raftviz.system.wide_text import width_in_letters
 from raftviz.teaching.homework.gradebook import (
     Effort,
     Gradebook,
@@ -23,6 +23,7 @@ from raftviz.teaching.homework.gradebook import (
 )
 from raftviz.teaching.homework.submission_files import distinct_names
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.text_wrap import line_parts, shortened_to_fit, wrapped_lines
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
 FIRST_ITEM = 3
@@ -206,7 +207,7 @@ class FactTable(_Table):
             is_other_file = problem.file not in ("", counting.get(problem.student_id, problem.file))
             if is_other_file and problem.cause is not ProblemCause.DUPLICATE:
                 sentence = f"{files[problem.file]}\n{sentence}"
-            cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
+            cells = "\n".join(wrapped_lines(subject, _SUBJECT_LETTERS, width_in_letters)), sentence
             rows.append((problem.student_id, [_Item(text, tip=problem.file) for text in cells]))
         self._fill(("Student or file", "Fact"), rows)
 
@@ -223,12 +224,14 @@ def _narrow_columns(table: QTableWidget) -> None:
 
 def _heading(title: str, possible: float) -> str:
     """Return the title of a narrow column. Only a very long title is shortened."""
-    for width in _HEADING_LETTERS:
-        lines = textwrap.wrap(title, width, break_long_words=False)
-        if len(lines) <= _HEADING_LINES and all(len(line) <= width for line in lines):
-            break
-    else:
-        lines = textwrap.wrap(title, width, max_lines=_HEADING_LINES, placeholder="…")
+
+    def fits(text: str, width: int = _HEADING_LETTERS[-1]) -> bool:
+        return len(wrapped_lines(text, width, width_in_letters)) <= _HEADING_LINES
+
+    title = shortened_to_fit(title, fits)
+    longest_word = max((width_in_letters(part.rstrip()) for part in line_parts(title)), default=0)
+    widths = (width for width in _HEADING_LETTERS if width >= longest_word and fits(title, width))
+    lines = wrapped_lines(title, next(widths, _HEADING_LETTERS[-1]), width_in_letters)
     return "\n".join((*lines, f"of {possible:g}"))
 
 

@@ -209,7 +209,10 @@ def _labels(drawing: Drawing) -> list[Label]:
 def _places_of(words: str, labels: list[Label]) -> list[Box]:
     """Return the boxes of the labels that contain these words. The words can continue in the next label."""
     found = [_box_of(label) for label in labels if _contains(label.text, words)]
-    if not found and _contains(" ".join(label.text for label in labels), words):
+    # A line can end at a space, or between two Chinese characters.
+    gaps = (" ",) if words.isascii() else (" ", "")
+    joined = (gap.join(label.text for label in labels) for gap in gaps)
+    if not found and any(_contains(text, words) for text in joined):
         return [_enclosing([*map(_box_of, labels)])]
     return found
 

@@ -23,6 +23,7 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import WATCHED_STORY
+from raftviz.system.wide_text import estimated_words
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.consequences.future import HARMS
 
@@ -110,7 +111,7 @@ class ContinuationSession(Session):
     def _frames_of(self, number: int) -> Iterator[_Frame]:
         """Yield the frames of a scene. No wait between two events takes longer than a message."""
         (begin_s, count, time_us), end = self._frames[-1], self._ends[number]
-        words = len(self.texts[number].split()) if self.texts else 0
+        words = estimated_words(self.texts[number]) if self.texts else 0
         moving_s = min(max(_SHORTEST_S, (end.count - count) * _EVENT_S), _LONGEST_S)
         # A lesson shows each text after its events, and no scene follows in which to read the last one.
         unread_s = moving_s if number == len(self._ends) - 1 else 0
