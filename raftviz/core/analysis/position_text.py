@@ -14,6 +14,8 @@ from operator import attrgetter
 import attrs
 
 from raftviz.core.analysis.position import HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, Position, Terms
+from raftviz.core.analysis.typed_blocks import has_indexes
+from raftviz.core.analysis.typed_facts import CRASH_WORD
 from raftviz.core.analysis.typed_lines import (
     TypedLines,
     split_lines,
@@ -58,12 +60,14 @@ UNNAMED_SERVER = (
     "If there is no such server, delete the row."
 )
 DASHED_PAIR = "Two numbers with a dash are read as the terms of two entries, and not as a range."
+UNREAD_CRASH = "The ignored text can mean that a server is down. If so, write “down” after its log."
 
 _INDEXES_OR_LOG = "this row can be indexes or a log. Write “index:” or “S1:” before it"
 _EMPTY_ROW = "this line can be an empty log. Begin each log with a name, such as “S1:”"
 
 _LONGEST_TEXT = 20_000
 _LONGEST_LINE = 3_000
+_MOST_LINES = 8 * MOST_SERVERS
 
 
 def read_position(text: str) -> Position:
@@ -108,6 +112,7 @@ def _read_known_form(text: str) -> Position:
         *_doubts_about_separators(rows),
         *_doubts_about_unnamed(rows, lines),
         *_doubts_about_first_numbers(rows, lines),
+        *_doubts_about_crashes(rows, lines),
     )
     servers = _numbered(rows)
     assumed = _first_index(rows, lines.indexes, text.splitlines()) - 1
@@ -148,12 +153,13 @@ def _typed_names(servers: dict[int, TypedRow]) -> dict[int, str]:
 
 def begins_like_position(text: str) -> bool:
     """Return whether a text is meant as a position, even if it has a mistake after its first log."""
-    if _is_too_long(text) or len(text.strip().splitlines()) > 4 * MOST_SERVERS:
+    if _is_too_long(text) or len(text.strip().splitlines()) > _MOST_LINES:
         return False
     try:
         return bool(read_position(text))
     except TypedLogError as error:
-        has_header = any(is_header(TextPiece(line, 0)) for line in text.splitlines()[: error.line])
+        above = (TextPiece(line, 0) for line in text.splitlines()[: error.line])
+        has_header = any(is_header(line) or has_indexes(line) for line in above)
         if error.kind is MistakeKind.TWO_MEANINGS and has_header:
             return True
     with suppress(TypedLogError):
@@ -239,6 +245,13 @@ def _doubts_about_first_numbers(rows: list[TypedRow], lines: TypedLines) -> Iter
     )
     if can_be_terms and rows[-1].name and sum(log[:2] != sorted(log[:2]) for log in logs) > 1:
         yield LEADING_TERM
+
+
+def _doubts_about_crashes(rows: list[TypedRow], lines: TypedLines) -> Iterator[str]:
+    """Yield a remark if an unread text mentions a crash, unless the server in its line is known to be down."""
+    known = {row.piece.line for row in rows if "down" in row.notes}
+    if any(CRASH_WORD.search(piece.text) for piece in lines.unread if piece.line not in known):
+        yield UNREAD_CRASH
 
 
 def _doubts_about_unnamed(rows: list[TypedRow], lines: TypedLines) -> Iterator[str]:
@@ -400,19 +413,37 @@ def _term_reader(rows: list[TypedRow], assumed: int) -> Callable[[re.Match[str]]
         if all(int(entry[group]) == index for index, entry in places)
     }
     longest = max(len(row.entries) for row in rows)
-    if "second" not in groups:
+    if "index" in groups:
+        _check_indexes(rows, assumed)
+        is_clear, term = True, "term"
+    elif "second" not in groups:
         is_clear, term = not ("command" in groups and counters and longest > 2), "term"
     elif marked := [group for group in ("term", "second") if _is_marked(entries[0], group)]:
         is_clear, term = len(marked) == 1 and bool(counters - {*marked}), marked[0]
     elif "second" in counters:
         is_clear, term = True, "term"
+    elif "command" in groups:
+        is_clear, term = bool(counters), "second"
     else:
         is_clear = longest > 1 and bool(counters) != all(map(_counts_in_terms, rows))
         term = "second" if counters else "term"
     if not is_clear:
         row = next(row for row in rows if row.entries)
-        raise row.error_at_entry(f"raftviz cannot tell which number is the term. {EXAMPLE}")
+        raise row.error_at_entry(
+            f"raftviz cannot tell which number is the term and which is the index. {EXAMPLE}"
+        )
     return lambda entry: int(entry[term])
+
+
+def _check_indexes(rows: list[TypedRow], assumed: int) -> None:
+    for row in rows:
+        for at, entry in enumerate(row.entries):
+            if int(entry["index"]) != assumed + at + 1:
+                raise row.error_at_entry(
+                    f"expected the entry at index {assumed + at + 1}. If all logs begin later, "
+                    "write their indexes in a first row, such as “index: 21 22 23”",
+                    at,
+                )
 
 
 def _is_marked(entry: re.Match[str], group: str) -> bool:
@@ -450,7 +481,7 @@ def _check_commands(servers: dict[int, TypedRow], logs: dict[int, Terms], assume
     commands: dict[tuple[int, int], str] = {}
     for server, row in servers.items():
         for at, (term, entry) in enumerate(zip(logs[server], row.entries, strict=True)):
-            command = re.sub(r"\s", "", entry.groupdict().get("command", ""))
+            command = re.sub(r"\s", "", entry.groupdict().get("command") or "")
             if commands.setdefault((at, term), command) != command:
                 raise row.error_at_entry(
                     f"entry {assumed + at + 1} of term {term} has another command in an earlier log. Such logs "

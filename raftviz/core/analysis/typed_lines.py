@@ -8,9 +8,11 @@ from itertools import pairwise, takewhile
 
 import attrs
 
+from raftviz.core.analysis.typed_blocks import without_blocks
+from raftviz.core.analysis.typed_facts import with_plain_facts
 from raftviz.core.analysis.typed_names import NAME_LIST, SERVER_WORD
 from raftviz.core.analysis.typed_remarks import can_be_title, is_caption, without_remarks
-from raftviz.core.analysis.typed_row import readable_row
+from raftviz.core.analysis.typed_row import COMMAND_WORD, readable_row
 from raftviz.core.analysis.typed_table import (
     INDEX_WORD,
     ColumnKind,
@@ -32,7 +34,7 @@ from raftviz.core.analysis.typed_text import (
     pattern,
 )
 
-_SIGNS = str.maketrans("│┃、。’“”\ufeff", '||,.\'"" ')
+_SIGNS = str.maketrans("│┃、。’“”\ufeff⟨⟩〈〉", '||,.\'"" <><>')
 RULER = pattern(
     r"[\s|:+]*(?:--|==|-:?\|)[\s|:+=-]*|[\s|\u2500-\u257f]*─[\s|\u2500-\u257f]*|\s*```\w*\s*|[\s*]+|sep=.|\s*[\[\]{}],?\s*"
 )
@@ -56,6 +58,9 @@ _LABELS_AND_BULLET = pattern(
     rf"(?:\W*(?:{SERVER_WORD}|logs?|entries|terms))+\W*[-–—]\s+(?:follower\s+)?"
 )
 _TWO_COMMANDS = pattern(r"[0-9]\ ?\([a-z][^()]*\)[\s,;|]*t?[0-9]+\ ?\([a-z]")
+_TWO_TRIPLES = pattern(r"(?:\([0-9]+,\ ?[0-9]+,\ ?[a-z][^()]*\)[\s,]*){2}")
+_PART = rf"\ ?(?:term|index|idx|{COMMAND_WORD})\ ?"
+_LEGEND = pattern(rf"\D*[(<\[{{]{_PART}(?:,{_PART}){{1,2}}[)>\]}}]\D*")
 _FIRST_NUMBER = pattern(
     rf"""[\s|"]*(?:(?P<role>follower|leader|candidate|log)\ )?(?P<number>{NUMBER})(?P<gap>[\s,;|="]+|$)(?![:\s])"""
 )
@@ -84,6 +89,12 @@ def split_lines(text: str) -> TypedLines:
     found = TypedLines([line for line in lines if line.text.strip(" \t\xa0,;|")])
     if len(found.pieces) > 1:
         found.pieces = [line for line in found.pieces if not RULER.fullmatch(line.text)]
+    found.unread += [line for line in found.pieces if _LEGEND.fullmatch(line.text)]
+    found.pieces, unread = without_blocks(
+        [line for line in found.pieces if line not in found.unread]
+    )
+    found.unread += unread
+    _simplify_facts(found)
     _remove_captions(found)
     found.pieces = _without_bullets(found.pieces)
     _remove_remarks(found)
@@ -125,6 +136,19 @@ def _plain(line: str) -> str:
         line.translate(_SIGNS),
     )
     return _DECORATION.sub(lambda marked: marked[2].center(len(marked[0])), line)
+
+
+def _simplify_facts(found: TypedLines) -> None:
+    """Reduce each remark that states a fact about its server to this fact."""
+    kept: list[TextPiece] = []
+    for line in found.pieces:
+        row, clauses = with_plain_facts(line)
+        if clauses and _adds_nothing(row, kept):
+            found.unread.append(line)
+        else:
+            kept.append(row)
+            found.unread += [TextPiece(clause, line.line) for clause in clauses]
+    found.pieces = kept
 
 
 def _remove_captions(found: TypedLines) -> None:
@@ -200,7 +224,8 @@ def _have_commands(lines: list[TextPiece]) -> bool:
     """Return whether several entries in a row have a command, or all entries have one."""
     has_indexes = lines[2:] and _INDEX_ROW.fullmatch(lines[0].text)
     rows = map(readable_row, lines[1:] if has_indexes else lines)
-    return any(_TWO_COMMANDS.search(line.text) for line in lines) or all(
+    forms = _TWO_COMMANDS, _TWO_TRIPLES
+    return any(form.search(line.text) for form in forms for line in lines) or all(
         row and all("command" in entry.groupdict() for entry in row.entries) for row in rows
     )
 
@@ -299,6 +324,7 @@ def _read_header(found: TypedLines, lines: list[TextPiece]) -> None:
 def _take_table(found: TypedLines, table: TypedTable) -> None:
     found.pieces, found.indexes = table.rows, table.indexes
     found.unread += table.unread
+    _simplify_facts(found)
     _remove_remarks(found)
 
 

@@ -47,6 +47,13 @@ _EMPTY_CELL = pattern(r"""([,;|\t])[ "]*\1""")
 _TERM = rf"t?(?P<term>{NUMBER})"
 _ASSIGNMENT = r"(?!t\s*=)[a-z]{1,2}\s?(?:←|<-|:=|[+]?=)\s?-?\w+|no-?op"
 _COMMAND = rf"""(?P<command>{_ASSIGNMENT}|"[^"]*"|'[^']*'|(?:set|put|add|del)\ [^,;|()\[\]]+|(?!t[0-9]|term|i[0-9]|idx|index)[a-z][\w-]*)"""
+COMMAND_WORD = r"command|cmd|operation|op|value|data"
+_ANY_COMMAND = r"""(?!t?[0-9]|term|index|idx|leader|follower|candidate|down|crashed|current)
+    (?P<command>[a-z"'](?:<-|->|\([^()]*\)|[^,()<>\[\]{}])*)"""
+_TWO_NUMBERS = rf"i?{_TERM}\s*,\s*[it]?(?P<second>{NUMBER})"
+_NAMED_TERM = rf"""["']?(?:term|t)["']?\ ?[=:]?\ ?(?P<term>{NUMBER})"""
+_NAMED_INDEX = rf"""["']?(?:index|idx|i)["']?\ ?[=:]?\ ?(?P<index>{NUMBER})"""
+_OPEN, _CLOSE = r"[(<\[{]\ ?", r"\ ?[)>\]}]"
 ENTRY_FORMS = tuple(
     pattern(form + r"(?![\w:=←]|-(?!t?[0-9]|>)|\.[0-9.])")
     for form in (
@@ -62,9 +69,14 @@ ENTRY_FORMS = tuple(
         rf"[(<\[]{_COMMAND}\s*,\s*{_TERM}[)>\]]",
         rf"{_TERM}\ +(?P<command>{_ASSIGNMENT})",
         rf"(?P<command>{_ASSIGNMENT})(?:\ +|\ ?(?P<open>\()){_TERM}(?(open)\))",
+        rf"{_OPEN}{_NAMED_INDEX}[,\ ]+{_NAMED_TERM}(?:[,\ ]+{_ANY_COMMAND})?{_CLOSE}",
+        rf"{_OPEN}{_NAMED_TERM}[,\ ]+{_NAMED_INDEX}(?:[,\ ]+{_ANY_COMMAND})?{_CLOSE}",
+        rf"{_OPEN}{_TWO_NUMBERS}\s*,\s*{_ANY_COMMAND}{_CLOSE}",
+        rf"{_OPEN}{_ANY_COMMAND},\s*{_TWO_NUMBERS}{_CLOSE}",
+        rf"{_TERM}[.:/]t?(?P<second>{NUMBER})[:/](?P<command>{_ASSIGNMENT}|[a-z][\w-]*)",
     )
 )
-"""The ways to write an entry: its term alone, with a second number, or with its command."""
+"""The ways to write an entry: its term alone, with a second number, with its command, or with both."""
 
 
 @attrs.define
@@ -109,7 +121,9 @@ class TypedRow:
 
     def add(self, other: "TypedRow") -> None:
         """Add what another piece says about the same server."""
-        if other.notes.keys() & self.notes.keys() or (self.has_log and other.has_log):
+        repeated = (other.notes.keys() & self.notes.keys()) - {"down", "leader"}
+        has_conflict = any(self.notes[kind] != other.notes[kind] for kind in repeated)
+        if has_conflict or "follower" in repeated or (self.has_log and other.has_log):
             raise other.piece.error(f"it is unclear to which server this belongs. {EXAMPLE}")
         self.notes |= other.notes
         if other.has_log:

@@ -6,6 +6,7 @@ from enum import Enum
 
 import attrs
 
+from raftviz.core.analysis.typed_facts import CRASH_WORD, stated_facts
 from raftviz.core.analysis.typed_names import NAME, SERVER_WORD
 from raftviz.core.analysis.typed_remarks import UNUSED_FIELD
 from raftviz.core.analysis.typed_row import readable_row
@@ -41,6 +42,7 @@ _WIDE_CELL = pattern(r"\S+(?:\ \S+)*")
 _LOG_LABEL = pattern(rf"(?:{INDEX_WORD}|logs?|entries|terms)?\W*")
 _LOG_TITLE = pattern(r"\W*(?:log|entry|index)\W+(?:entry|entries|terms|term\ +[0-9])")
 """Several words that together describe the entries, and have no columns of their own."""
+_REMARK_HEADING = pattern(r"(?:(?:remark|note|comment)s?)?")
 _EMPTY_CORNER = "?"
 """Stands for the missing heading of the names in a table without signs."""
 _LOG_KINDS = {ColumnKind.LOG, ColumnKind.INDEX}
@@ -65,10 +67,11 @@ class TypedTable:
     def unread(self) -> list[TextPiece]:
         """The headings of the columns that the answers do not use, or their cells if they have no heading."""
         return [
-            attrs.evolve(self.header, text=heading or cell)
+            attrs.evolve(self.header, text=text)
             for _, cells in self.servers
             for heading, kind, cell in zip(self.headings, self.kinds, cells, strict=True)
             if kind is ColumnKind.UNUSED and cell
+            for text in _read_other_cell(heading, cell)[1]
         ]
 
     @property
@@ -87,9 +90,20 @@ class TypedTable:
             *self._cells_of(ColumnKind.ROLE, cells),
             *(f"current term {term.lstrip('tT')}" for term in terms),
         ]
+        for heading, kind, cell in zip(self.headings, self.kinds, cells, strict=True):
+            facts = _read_other_cell(heading, cell)[0] if kind is ColumnKind.UNUSED else []
+            notes += [fact for fact in facts if fact.split()[0] not in " ".join(notes).lower()]
         return (
             name + " | ".join(cell or "-" for cell in log) + "".join(f" ({note})" for note in notes)
         )
+
+
+def _read_other_cell(heading: str, cell: str) -> tuple[list[str], list[str]]:
+    """Return the facts in a cell of an unused column, and the texts that stand for its unread parts."""
+    facts, unread = stated_facts(cell)
+    if facts and _REMARK_HEADING.fullmatch(heading):
+        return facts, unread
+    return [], [cell if CRASH_WORD.search(cell) else heading or cell]
 
 
 def kind_of_column(heading: str) -> ColumnKind:

@@ -273,6 +273,7 @@ def test_a_line_without_a_known_form_is_neither_dropped_nor_a_server(line, at):
         ("Exercise 3\nS1: 1 1\nS2: 1 two", True),
         ("index 4 5\nS1: 1 one", True),
         ("Server 1 2 Term\nS1 1 2 4\nS2 1 4", True),
+        ("time,node,index,term,event\n10,1,1,2,appended\n12,2,1,2,appended", False),
         ("node,term,event\n1,2,elected", False),
         ("# A crash\ncluster 5\ncrash S1", False),
         ("12:00:01 S1 became leader", False),
