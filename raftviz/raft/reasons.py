@@ -63,17 +63,21 @@ EXCEPTION = {"exception": 1}
 class Explanation(msgspec.Struct, frozen=True, gc=False):
     """The reason for an event, with the values that belong to the event, such as the servers and the term.
 
-    ``naming`` has the names of the servers in the run that contains the event.
+    ``naming`` has the names of the servers in the run that contains the event. A ``wording`` replaces the
+    texts of the reason, if a changed rule could make them false.
     """
 
     reason: Reason
     values: Mapping[str, object]
     naming: Naming = STANDARD_NAMING
+    wording: str = ""
 
     @property
     def template(self) -> str:
         """The text of the reason that is true for this event, with fields such as ``{me}``."""
         reason = self.reason
+        if self.wording:
+            return self.wording
         if "fact" in self.values:
             return reason.fact
         if "exception" in self.values:
@@ -119,8 +123,12 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
             return self
         return Explanation(self.reason, {**self.values, text: 1}, self.naming)
 
+    def with_wording(self, wording: str) -> "Explanation":
+        """Show this text instead of those of the reason."""
+        return Explanation(self.reason, self.values, self.naming, wording)
+
     def __eq__(self, other: object) -> bool:
-        """Compare the reasons and the values. The names of the servers change only the words."""
+        """Compare the reasons and the values. ``naming`` and ``wording`` change only the words."""
         if not isinstance(other, Explanation):
             return NotImplemented
         return (self.reason, self.values) == (other.reason, other.values)

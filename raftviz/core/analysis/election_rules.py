@@ -38,6 +38,15 @@ class ElectionRules:
         """Return whether a log with this last entry is good enough for a voter."""
         return is_up_to_date(self.cluster_of(voter), voter, last_index, last_term)
 
+    def compares(self, voter: Server) -> tuple[bool, bool]:
+        """Return whether a voter compares a candidate's last term with its own, and whether it compares lengths."""
+        index, term = voter.log.last_index, voter.log.last_term
+        by_term = [
+            tuple(self.accepts_log(voter, index + longer, term + newer) for longer in (-1, 0, 1))
+            for newer in (-1, 0, 1)
+        ]
+        return len({*by_term}) > 1, any(len({*answers}) > 1 for answers in by_term)
+
     def is_free(self, voter: Server, candidate: int, term: int) -> bool:
         """Return whether neither the term nor the vote of a server keeps it from voting in this term."""
         rules, new_term = self.cluster_of(voter).rules, max(term, voter.current_term)

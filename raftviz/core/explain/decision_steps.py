@@ -11,6 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, replay_decision
+from raftviz.core.explain.guarantees import has_secret_bug
 from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim import fault_reasons as faults
@@ -143,9 +144,7 @@ def hides_steps(moment: Moment) -> bool:
     Even without a mark, the values show which rule is wrong. And if only wrong steps were missing, the gaps
     would show it.
     """
-    if moment.secrecy.hides_conclusions:
-        return True
-    return bool(moment.variants) and (moment.history.is_bug_hunt or moment.hides_bug)
+    return moment.secrecy.hides_conclusions or has_secret_bug(moment)
 
 
 def decision_at(moment: Moment) -> Decision | None:

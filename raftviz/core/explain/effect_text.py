@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable
 
 from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted_copy
 from raftviz.core.explain.entry_words import entries_words, quoted_command
-from raftviz.core.explain.guarantees import guarantees_hold
+from raftviz.core.explain.guarantees import guarantees_hold, has_secret_bug, may_cite
 from raftviz.core.explain.receipts import ticket_holder
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
@@ -93,7 +93,9 @@ class EffectText:
                 return self._say("{me} <voted> for {source}.")
             case MilestoneKind.LOG_BEHIND if effect.source:
                 vote = "pre-<vote>" if self._record.has(REFUSE_PRE_VOTE_LOG) else "<vote>"
-                return self._say("{source} was refused a " + vote + ": its log is behind.")
+                is_doubtful = self._is_reworded(why.REFUSE_VOTE_LOG_BEHIND, REFUSE_PRE_VOTE_LOG)
+                reason = "." if is_doubtful else ": its log is behind."
+                return self._say("{source} was refused a " + vote + reason)
             case MilestoneKind.TIE:
                 return self._tie()
             case MilestoneKind.WIN:
@@ -130,6 +132,8 @@ class EffectText:
                 return self._say("{me} lost {entries}.")
             case MilestoneKind.COMMIT if effect.by_leader:
                 return self._committed()
+            case MilestoneKind.COMMIT if self._is_reworded(why.FOLLOWER_COMMITS):
+                return self._say("{me} marked {entries} as <committed>.")
             case MilestoneKind.COMMIT:
                 return self._say("{me} learned of the <commit> of {entries}.")
         return NOTHING_SAID
@@ -173,6 +177,11 @@ class EffectText:
             entries=entries_words(effect.entries),
             **values,
         )
+
+    def _is_reworded(self, *reasons: why.Reason) -> bool:
+        """Return whether a changed rule could make the usual text of one of these reasons false."""
+        because = self._record.find(*reasons)
+        return bool(because and because.wording)
 
     @property
     def _server(self) -> Server:
@@ -234,6 +243,7 @@ class EffectText:
         return (
             isinstance(request, RequestVoteRequest)
             and self._record.has(why.GRANT_VOTE)
+            and not self._is_reworded(why.GRANT_VOTE)
             and request.last_log_term > log.last_term
             and request.last_log_index <= log.last_index
         )
@@ -258,8 +268,14 @@ class EffectText:
         count = event_counts(self._event_moment, self._record).get(what)
         return count if count and count.agreed else None
 
+    @property
+    def _votes(self) -> QuorumCount | None:
+        """The votes with which the server won, unless it can have counted votes that it did not get."""
+        is_exact = may_cite(self._event_moment, self._record.part, "add_vote", "accepts_term")
+        return self._decided(Counted.VOTES) if is_exact else None
+
     def _win(self) -> Phrase:
-        if (count := self._decided(Counted.VOTES)) is None:
+        if (count := self._votes) is None:
             return self._say("{me} became the <leader>[ of <term> {term}].")
         return self._say(
             "{me} won[ <term> {term}] with {count} of {votes}.",
@@ -274,7 +290,7 @@ class EffectText:
         )
 
     def _voters(self) -> Phrase:
-        if (count := self._decided(Counted.VOTES)) is None:
+        if (count := self._votes) is None:
             return NOTHING_SAID
         template = "It got {votes}."
         if self._concludes and count.is_reached:
@@ -290,7 +306,7 @@ class EffectText:
     @property
     def late_votes(self) -> Phrase:
         """The votes that the stage shows, although they had no part in a win."""
-        count = self._decided(Counted.VOTES)
+        count = self._votes
         awaited = {*count.voters} - {*count.agreed} if count else ()
         late = {
             host.id
@@ -394,7 +410,7 @@ class EffectText:
     def _commit(self) -> Phrase:
         count, leader = self._decided(Counted.COPIES), self._server
         last = leader.log.slice_with_compacted(leader.commit_index, leader.commit_index)
-        if count is None or not last:
+        if count is None or not last or has_secret_bug(self._event_moment):
             return NOTHING_SAID
         if count.is_plain and count.is_reached and not count.needs_majority:
             return self._say(
@@ -406,6 +422,10 @@ class EffectText:
             )
         if is_unusual(self._record, self._event_moment) or len(count.agreed) < 2:
             return NOTHING_SAID
+        commit = self._record.find(why.LEADER_COMMITS)
+        if commit and (commit.wording or "exception" in commit.values):
+            template = "It counted {last} as stored on {servers}."
+            return self._say(template, last=entries_words(last), servers=self._names(count.agreed))
         quorum = say("a <majority> ({servers})", servers=self._names(count.agreed))
         if count.members.outgoing:
             old, new = (self._names(group.agreed) for group in count.groups)

@@ -92,6 +92,20 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
             voted_in=voted_in,
             received=received,
         )
+        # A bug can count a repeated response as the vote of another server.
+        arrived = lookup.event_at(event)
+        is_doubtful = values.is_reworded or values.exception
+        if (
+            is_doubtful
+            and isinstance(arrived, Delivered)
+            and voter not in (me, arrived.flight.source)
+        ):
+            words = say(
+                "{me} counted a response of {sender} ({received})",
+                me=who,
+                sender=lookup.naming.mention(arrived.flight.source),
+                received=received,
+            )
         yield Cause(lookup.this_or_cause(event), words)
 
 
@@ -131,7 +145,7 @@ def refuse_voted(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cau
     me, other = values.me, values.voted_for
     whom = "itself" if other == me else lookup.naming.mention(other)
     # Because of a bug, a server can still have its vote from an earlier term.
-    when = "" if values.fact else say("[ in <term> {term}]", term=values.term)
+    when = "" if values.fact or values.is_reworded else say("[ in <term> {term}]", term=values.term)
     yield Cause(
         lookup.last_change("vote", me, lookup.number),
         say("{me} had voted for {whom}{when}", me=lookup.naming.mention(me), whom=whom, when=when),

@@ -77,6 +77,13 @@ _REFUSALS = _REFUSALS_BY_TERM | {
     extensions.REFUSE_PRE_VOTE_GOOD_LOG: "no: I reject your log",
 }
 
+_DOUBTED_REFUSALS = _REFUSALS | {
+    why.REFUSE_VOTE_LOG_BEHIND: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
+    extensions.REFUSE_PRE_VOTE_LOG: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
+    why.REJECT_MISMATCH: "no: my #{index} does not fit",
+}
+"""The words for the reasons that a changed rule could make false."""
+
 
 def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWords:
     """Return what a message says on the stage. Unless it ``has_terms``, it names no term."""
@@ -268,7 +275,8 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     by_term = MessageWords(f"no: I am in term {term}", f"t{term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
     for because in decision.because if decision else ():
-        if "exception" not in because.values and (templates := _REFUSALS.get(because.reason)):
+        templates = (_DOUBTED_REFUSALS if because.wording else _REFUSALS).get(because.reason)
+        if templates and (because.wording or "exception" not in because.values):
             values = {**because.values}
             if isinstance(vote := values.get("voted_for"), int):
                 values["voted_for"] = _short(moment.naming.name(vote))

@@ -293,7 +293,7 @@ def event_headline(moment: Moment) -> Headline:
     """Return the sentence about the reasons of the last event before a moment."""
     record = moment.branch[moment.count - 1]
     parted = record.find(PARTITION)
-    if parted and parted.template != PARTITION.exception and (sentence := _changed_quorums(moment)):
+    if parted and "exception" not in parted.values and (sentence := _changed_quorums(moment)):
         return Headline(
             "The network is partitioned." if moment.secrecy.hides_conclusions else sentence, ""
         )
@@ -338,7 +338,7 @@ def _with_needed_votes(moment: Moment, record: Record) -> Record:
     if not (vote and count and count.is_changed and count.is_plain):
         return record
     needed = count.needed_text if count.members.outgoing else count.groups[0].needed
-    exact = replace(vote, values={**vote.values, "majority": needed})
+    exact = replace(vote, values={**vote.values, "majority": needed}, wording="")
     return replace(record, because=tuple(exact if old is vote else old for old in record.because))
 
 
@@ -370,7 +370,7 @@ def _changed_quorums(moment: Moment) -> Text:
 def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
     """If a leader cannot commit an entry that an earlier leader has committed, say that it does not know this."""
     because = _main_reason(record) if record.because else None
-    if because is None or because.reason is not why.HOLD_COMMIT or "exception" in because.values:
+    if because is None or because.template != why.HOLD_COMMIT.sentence:
         return None
     index, term = because.values.get("index"), because.values.get("entry_term")
     if not (isinstance(index, int) and isinstance(term, int)):

@@ -11,6 +11,7 @@ from raftviz.core.recordings.field_converters import Told
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM
 from raftviz.core.sim.all_reasons import ALL_REASONS
+from raftviz.core.sim.wordings.table import as_recorded
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.sentences import as_template
@@ -80,19 +81,19 @@ def _read(told: Told, naming: Naming) -> Explanation:
         known_id = reason_id or reason_id_of(rule, section, sentence, values, naming)
         if known_id in _BY_ID:
             known = Explanation(_BY_ID[known_id], values, naming)
-            if _is_complete(known):
-                return known
+            if usual := _usual_sentence(known):
+                return known if usual == sentence else as_recorded(known, sentence)
     is_own = bool(reason_id) and reason_id not in _BY_ID
     template = as_template(sentence)
     return Explanation(Reason(reason_id, section, template, notable), values if is_own else {})
 
 
-def _is_complete(because: Explanation) -> bool:
-    """Return whether the recording contains all values that the sentence of a reason needs."""
+def _usual_sentence(because: Explanation) -> str:
+    """Return the sentence of a reason, or "" if the recording lacks a value that it needs."""
     try:
-        return bool(because.sentence)
+        return because.sentence
     except KeyError:
-        return False
+        return ""
 
 
 def _values(value: Json) -> dict[str, object]:

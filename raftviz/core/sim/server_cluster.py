@@ -1,6 +1,7 @@
 """Create the ``Cluster`` that the algorithm of one server receives, with the server's current settings."""
 
 from collections.abc import Callable, Mapping
+from functools import lru_cache
 from typing import Any
 
 import attrs
@@ -37,6 +38,17 @@ def with_settings(
 def without_extra_check(rules: Rules) -> Rules:
     """Return the rules without ``keeps_committed``, which would hide the effects of a wrong decision."""
     return attrs.evolve(rules, keeps_committed=lambda _conflict, _commit_index: True)
+
+
+@lru_cache(maxsize=256)
+def replaced_rules(variants: tuple[str, ...]) -> frozenset[str]:
+    """Return the names of the functions in ``Rules`` that these variants replace."""
+    if not variants:
+        return frozenset()
+    from raftviz.raft.variants import known_variant  # noqa: PLC0415 - slow to import, and rarely needed
+
+    known = filter(None, map(known_variant, variants))
+    return frozenset(rule for variant in known for rule in variant.replacements)
 
 
 def with_rules(

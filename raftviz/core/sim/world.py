@@ -61,6 +61,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.timeouts import Timeouts
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US, RunningMove
+from raftviz.core.sim.wordings.table import reworded
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
@@ -665,9 +666,13 @@ class World(ClientSimulator):
     def _with_changed_rules(
         self, part: Address, because: tuple[Explanation, ...]
     ) -> tuple[Explanation, ...]:
-        """Return explanations that neither defend a wrong rule of the user nor reveal a hidden bug."""
+        """Return explanations that neither defend a changed rule nor reveal a hidden bug."""
         if self.history.own_rules:
             because = self._own_rules.explain(part, because)
-        if self.history.is_bug_hunt and self.network.all_variants:
+        history, network = self.history, self.network
+        if not (variants := network.all_variants):
+            return because
+        if history.is_bug_hunt:
             because = tuple(explanation.with_text("fact") for explanation in because)
-        return because
+        is_secret = history.is_bug_hunt or not history.hidden_variants.isdisjoint(variants)
+        return tuple([reworded(told, self.hosts, network, is_secret=is_secret) for told in because])

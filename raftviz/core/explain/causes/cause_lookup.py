@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.explain.causes.fact_index import LEADER, STATUSES, EventFacts
 from raftviz.core.explain.event_text import entry_content
+from raftviz.core.explain.guarantees import has_secret_bug
 from raftviz.core.sim.events import Delivered, Event, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host, Status
@@ -24,6 +25,8 @@ class ExplanationValues:
 
     def __init__(self, because: Explanation) -> None:
         self._values = because.values
+        self.is_reworded = bool(because.wording)
+        """Whether a changed rule could make the usual reason false."""
 
     def __getattr__(self, key: str) -> int:
         found = self._values.get(key, 0)
@@ -101,9 +104,11 @@ class CauseLookup:
     def needed_texts(self, count: QuorumCount) -> tuple[str, str]:
         """Return how many servers the rule in force needs, and how many Raft needs.
 
-        The first text is empty if a changed rule is no plain count. The second is empty if it adds nothing.
+        The first text is empty if a changed rule is secret or no plain count. The second is empty if it adds nothing.
         """
         in_raft = majority_text(count.members)
+        if has_secret_bug(self._moment):
+            return "", in_raft
         if not (count.is_changed or has_own_rule(self._moment, count.what)):
             return in_raft, ""
         if not count.is_plain:

@@ -21,13 +21,15 @@ def leader_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
     event = lookup.past.entry_event(me, index, lookup.position_after)
     yield Cause(lookup.this_or_cause(event), lookup.origin_of_entry(me, event, index))
     if count := lookup.count(Counted.COPIES):
-        yield from _acknowledgements(lookup, me, count)
+        yield from _acknowledgements(lookup, me, count, unconfirmed=values.is_reworded)
 
 
-def _acknowledgements(lookup: CauseLookup, me: int, quorum: QuorumCount) -> Iterator[Cause]:
+def _acknowledgements(
+    lookup: CauseLookup, me: int, quorum: QuorumCount, *, unconfirmed: bool
+) -> Iterator[Cause]:
     """For each voter that stores an entry, yield the event in which the leader learned this.
 
-    The events are in the order of their times.
+    The events are in the order of their times. If the copies are ``unconfirmed``, they are only called counted.
     """
     index, holders = quorum.number, quorum.agreed
     heard = sorted((lookup.entry_acknowledged_at(me, holder, index), holder) for holder in holders)
@@ -39,7 +41,6 @@ def _acknowledgements(lookup: CauseLookup, me: int, quorum: QuorumCount) -> Iter
         if needed
     )
     noun = "server" if quorum.voters == quorum.members.members and me in quorum.voters else "voter"
-    unconfirmed = False
     for count, (event, holder) in enumerate(heard, 1):
         if holder == me:
             words = say(
@@ -79,14 +80,19 @@ def _confirms(lookup: CauseLookup, event: int, index: int) -> bool:
 def follower_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events in which the leader committed the entry and the follower stored it."""
     me, leader, index = values.me, values.leader, values.index
-    yield Cause(
-        lookup.index_reached_at("commit", leader, index, lookup.position_after_cause),
-        say(
-            "{leader} had committed {entries_up_to}",
-            leader=lookup.naming.mention(leader),
-            entries_up_to=entries_up_to(index),
-        ),
-    )
+    event, committed = lookup.record.event, index
+    request = event.flight.message if isinstance(event, Delivered) else None
+    if values.is_reworded and isinstance(request, AppendEntriesRequest):
+        committed = min(index, request.leader_commit)
+    if committed:
+        yield Cause(
+            lookup.index_reached_at("commit", leader, committed, lookup.position_after_cause),
+            say(
+                "{leader} had committed {entries_up_to}",
+                leader=lookup.naming.mention(leader),
+                entries_up_to=entries_up_to(committed),
+            ),
+        )
     stored = lookup.past.entry_event(me, index, lookup.position_after)
     # ``stored`` may be the event that the user wants to explain. In this case, ``causes_of``
     # removes this event from its own causes.

@@ -9,7 +9,7 @@ from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.explain.effect_text import EffectText, is_unusual
 from raftviz.core.explain.effects import Effect, effects_since, holders, is_retry, merged
 from raftviz.core.explain.entry_words import entries_words, quoted_command
-from raftviz.core.explain.guarantees import has_condition
+from raftviz.core.explain.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.election import (
@@ -27,7 +27,7 @@ from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_RESULT, Mishap
-from raftviz.core.sim.moment_counts import known_cluster
+from raftviz.core.sim.moment_counts import hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.whiteboard import has_held_write
@@ -79,10 +79,9 @@ class _MoveTeller:
         yield from (
             MoveResult(number) for number, record in move.records if is_unusual(record, moment)
         )
-        if moment.history.is_bug_hunt:
+        if hides_rules(moment):
             yield from map(self._told, self._of_leaders(MilestoneKind.WIN, MilestoneKind.COMMIT))
-        has_hidden_bug = moment.history.is_bug_hunt and moment.variants
-        if not (moment.secrecy.hides_conclusions or has_hidden_bug):
+        if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
             step_downs = [*map(self._told, self._of_leaders(MilestoneKind.STEP_DOWN))]
             also = step_downs[0].sentence if step_downs else ""
             for result in self._main_results():
@@ -186,7 +185,9 @@ class _MoveTeller:
         elif election.prospect is Prospect.OPEN:
             template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
         elif election.prospect is Prospect.NEXT_TERM and spent:
-            template = cannot_win + ", because {spent} had already <voted> in this term." + also
+            is_reset = all(may_cite(self._moment, voter, "vote_in_term") for voter in spent)
+            when = " in this term." if is_reset else "."
+            template = cannot_win + ", because {spent} had already <voted>" + when + also
         elif election.prospect is Prospect.NEXT_TERM:
             template = cannot_win + ", because {refusing} refused." + also
         else:
@@ -234,14 +235,14 @@ class _MoveTeller:
     def _old_term(self) -> Iterator[MoveResult]:
         """Say why an entry is not committed, although the move has brought it to a majority."""
         moment = self._moment
-        if has_condition(moment.variants, "commits"):
-            return
         for number, record, _ in reversed(self._received):
             assert isinstance(record.after, Host)
             leader = record.after.server
             counted_copy = record.find(why.COUNT_COPY)
             index = counted_copy.values.get("index") if counted_copy else None
             if not (isinstance(index, int) and isinstance(leader.role, Leader)):
+                continue
+            if not may_cite(moment, leader.id, "leader_commit_index"):
                 continue
             is_open = index > moment.committed.last_index_in(leader.log)
             for entry in leader.log.slice(index, index) if is_open else ():
@@ -369,7 +370,7 @@ def _hopeless_template(
     is_final = election.prospect is Prospect.LOG_BEHIND
     if None in rules.count(candidate).missing:
         return "{me} cannot win: by the changed rule, no number of <votes> is enough."
-    if not all(map(rules.votes_like_raft, better)):
+    if better and not all(map(rules.votes_like_raft, (candidate, *better))):
         cannot_win = "{me} cannot win" if is_final else "{me} cannot win now"
         return cannot_win + ": by the changed rule, its log gets no <vote> from {better}."
     if is_final:

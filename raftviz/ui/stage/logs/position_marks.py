@@ -6,6 +6,7 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.analysis.answers import Candidacy, PositionAnswers, RestartChances
+from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.analysis.position import Tile
 from raftviz.raft.addresses import standard_name
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -15,7 +16,7 @@ from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.notes import Lines, RowNote
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
-from raftviz.ui.stage.logs.vote_notes import compared_logs
+from raftviz.ui.stage.logs.vote_notes import compared_by_rule, compared_logs
 from raftviz.ui.stage.logs.waits import NotePart, vote_count
 from raftviz.ui.stage.model.state import StageState
 
@@ -40,7 +41,11 @@ def with_candidacies(
         last = logs[selected].last_index, logs[selected].last_term
         for voter in {*asking.voters, *asking.refusing} - {selected}:
             verdict = "✓ would vote" if voter in asking.voters else "✗ would refuse"
-            notes[voter] = verdict, *compared_logs(*last, logs[voter], both=asking.by_changed_rule)
+            reason = compared_logs(*last, logs[voter])
+            if asking.by_changed_rule:
+                asked = state.cluster.hosts[voter].server.with_log(logs[voter])
+                reason = compared_by_rule(*last, asked, ElectionRules.at(state.moment))
+            notes[voter] = verdict, *reason
     for server, host in state.cluster.hosts.items():
         for count in vote_count(state, host):
             notes[server] = count, *notes.get(server, ())

@@ -3,16 +3,21 @@
 A note can stay after its event. It compares numbers only while the rows still show these numbers.
 """
 
+from itertools import compress
+
+from raftviz.core.analysis.election_rules import ElectionRules
+from raftviz.core.explain.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.moves.election import VoteAnswer
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Log
-from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.ui.stage.logs.notes import ComparisonPart, Lines
 
 LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
+AS_REQUESTED = "the request says:"
 
 
 def vote_lines(moment: Moment, answer: VoteAnswer) -> Lines:
@@ -46,7 +51,8 @@ def _reason_lines(moment: Moment, answer: VoteAnswer, *, is_past: bool) -> Lines
             f"term {term} was stale" if is_past else _compared("term", term, voter.current_term),
         )
     if answer.reason is why.REFUSE_VOTE_ALREADY_VOTED:
-        when = f"in term {term}" if answer.other_vote else "earlier"
+        is_of_term = answer.other_vote and may_cite(moment, voter.id, "vote_in_term")
+        when = f"in term {term}" if is_of_term else "earlier"
         return (f"voted {name(voter.voted_for)} {when}",)
     if answer.is_granted and answer.other_vote:
         return (f"also voted {name(answer.other_vote)} in term {term}",)
@@ -60,21 +66,34 @@ def _log_lines(moment: Moment, answer: VoteAnswer) -> Lines:
     if answer.explanation is None:
         return ()
     request, log = answer.request, answer.voter.log
-    last, in_term = (request.last_log_index, request.last_log_term), f"in term {request.term}"
+    in_term = f"in term {request.term}"
     is_changed = not answer.rules.votes_like_raft(answer.voter)
     differs = answer.reason is why.REFUSE_VOTE_GOOD_LOG or "exception" in answer.explanation.values
     rule = (CHANGED_RULE,) if differs and is_changed else ()
     if not (request.last_log_index or log.last_index):
         return rule or (in_term,)  # Empty logs decide nothing.
     if _shows_compared_logs(moment, answer):
-        if moment.staging.is_slide and not is_changed and last[::-1] < _end(log)[::-1]:
-            is_longer = request.last_log_term == log.last_term
-            return ("my log is longer" if is_longer else "my last term is higher",)
-        return *rule, *compared_logs(*last, log, both=is_changed)
-    if differs:
+        return (*rule, *_comparisons(moment, answer, differs=differs)) or (CHANGED_RULE,)
+    if differs or answer.explanation.wording:
         return rule or (in_term,)
     candidate = moment.naming.name(request.candidate_id)
     return (f"{candidate} was {'up-to-date' if answer.is_granted else 'behind'}",)
+
+
+def _comparisons(moment: Moment, answer: VoteAnswer, *, differs: bool) -> Lines:
+    """Return the numbers by which a voter has decided. The answer ``differs`` if it is not that of Raft."""
+    request, log = answer.request, answer.voter.log
+    last = request.last_log_index, request.last_log_term
+    source = () if may_cite(moment, request.candidate_id, "last_log") else (AS_REQUESTED,)
+    # For a vote that Raft forbids, both comparisons show what the changed rule has overlooked.
+    if has_secret_bug(moment) or (differs and answer.is_granted):
+        return *source, *compared_logs(*last, log, both=True)
+    if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
+        return *source, *compared_by_rule(*last, answer.voter, answer.rules)
+    if moment.staging.is_slide and not source and last[::-1] < _end(log)[::-1]:
+        is_longer = request.last_log_term == log.last_term
+        return ("my log is longer" if is_longer else "my last term is higher",)
+    return *source, *compared_logs(*last, log)
 
 
 def _shows_compared_logs(moment: Moment, answer: VoteAnswer) -> bool:
@@ -100,6 +119,12 @@ def compared_logs(last_index: int, last_term: int, of_voter: Log, *, both: bool 
     if last_term != of_voter.last_term and not both:
         return (terms,)
     return terms, _compared("log length", last_index, of_voter.last_index, short="length")
+
+
+def compared_by_rule(last_index: int, last_term: int, voter: Server, rules: ElectionRules) -> Lines:
+    """Return only the comparisons that the changed rule of a voter makes."""
+    both = compared_logs(last_index, last_term, voter.log, both=True)
+    return tuple(compress(both, rules.compares(voter)))
 
 
 def _compared(what: str, of_candidate: int, of_voter: int, short: str = "") -> ComparisonPart:

@@ -97,7 +97,11 @@ class SentenceTracks:
         if not count or moment.network.is_whiteboard:
             texts = self._about(self._milestones.told_moment(moment), violated, has_steps=True)
         elif last and self._is_repeated(moment, last) and not violated:
-            key = last.because[0].reason.id, *last.because[0].values.items()
+            key = (
+                last.because[0].reason.id,
+                last.because[0].wording,
+                *last.because[0].values.items(),
+            )
             if key not in self._repeated:
                 self._repeated[key] = self._about(moment, (), has_steps=False)
             texts = self._repeated[key]

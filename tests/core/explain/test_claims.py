@@ -1,0 +1,116 @@
+"""Under a changed rule, no caption, card or page gives a reason that is not so."""
+
+import attrs
+import pytest
+
+from raftviz.core.recordings.reasons import Reasons, reason_out
+from raftviz.core.scenario.fingerprint import trace_hash
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim import world
+from raftviz.core.sim.wordings.table import REWORDINGS
+from raftviz.raft import reasons as why
+from raftviz.raft.sentences import filled
+from raftviz.tools.search.verdict.stored import _stored_verdicts
+from tests.core.explain.claims import false_claims, texts
+
+STORIES = {
+    f"{' + '.join(changes)} {number}": (changes, answer.story.scenario)
+    for changes, verdict in _stored_verdicts().items()
+    for number, answer in enumerate(verdict.answers)
+    if answer.story
+}
+
+named_and_secret = pytest.mark.parametrize("is_secret", [False, True], ids=["named", "secret"])
+
+
+def played(changes, text, is_secret):
+    hidden = frozenset(changes if is_secret else ())
+    session = Session.of_scenario(attrs.evolve(parse_scenario(text), hidden_variants=hidden))
+    session.go_to_end()
+    return session
+
+
+@pytest.mark.slow
+@named_and_secret
+@pytest.mark.parametrize("story", STORIES)
+def test_the_claims_in_a_stored_story_are_true(story, is_secret):
+    assert not [*false_claims(played(*STORIES[story], is_secret))]
+
+
+def on_whiteboard(change, moves, is_secret=False):
+    start = f"raft 1\ncluster 3 seed=1 no_op=off\nvariant {change}\nwhiteboard on\n"
+    return played([change], start + moves.replace("; ", "\n"), is_secret)
+
+
+def told(session, place=None):
+    return " ".join(str(text) for where, _, text in texts(session) if place in (None, where))
+
+
+WRITTEN = "elect S1 with S2; request x=1 to S1"
+OLD_ENTRY = f"{WRITTEN}; elect S2 with S1 S3; request x=2 to S2; elect S1 with S2 S3; copy S1 -> S3"
+EQUAL_LOGS = f"{WRITTEN}; copy S1 -> S2 S3; elect S2 with S3"
+
+
+def test_a_secret_bug_does_not_call_an_old_entry_current():
+    captions = told(on_whiteboard("commit_any_term", OLD_ENTRY, is_secret=True), "caption")
+    assert "S1 committed" in captions
+    assert "current term" not in captions
+
+
+def test_an_old_entry_is_not_called_current_after_the_bug_is_revealed():
+    session = on_whiteboard("commit_any_term", OLD_ENTRY, is_secret=True)
+    session.history.is_bug_hunt, session.history.hidden_variants = False, frozenset()
+    assert "current term" not in told(session)
+
+
+def test_a_right_and_a_wrong_commit_have_the_same_words_while_the_bug_is_secret():
+    moves = f"{OLD_ENTRY}; request x=3 to S1; copy S1 -> S3"
+    records = on_whiteboard("commit_any_term", moves, is_secret=True).branch.records()
+    wrong, right = filter(None, (record.find(why.LEADER_COMMITS) for record in records))
+    assert wrong.template == right.template
+
+
+@named_and_secret
+def test_an_equal_log_is_not_called_less_up_to_date(is_secret):
+    words = told(on_whiteboard("last_index_off_by_one", EQUAL_LOGS, is_secret))
+    assert "S3 rejected the vote request" in words
+    assert "less up-to-date" not in words
+
+
+@pytest.mark.parametrize(
+    ("condition", "compared", "ignored"),
+    [
+        ("lastLogIndex >= myLastIndex", "log length", "last term"),
+        ("lastLogTerm >= myLastTerm", "last term", "log length"),
+    ],
+)
+def test_a_refusal_cites_only_what_a_written_rule_compares(condition, compared, ignored):
+    words = told(on_whiteboard(f'"up_to_date: {condition}"', f"{WRITTEN}; elect S2 with S1"))
+    assert compared in words
+    assert ignored not in words
+
+
+def test_a_bug_in_another_rule_leaves_the_reason():
+    assert "less up-to-date" in told(on_whiteboard("commit_any_term", OLD_ENTRY), "why")
+
+
+@named_and_secret
+def test_other_words_do_not_change_the_checksum_of_a_run(is_secret, monkeypatch):
+    run = "last_index_off_by_one", EQUAL_LOGS, is_secret
+    checksum = trace_hash(on_whiteboard(*run).history)
+    monkeypatch.setattr(world, "reworded", lambda because, *_, **__: because)
+    assert trace_hash(on_whiteboard(*run).history) == checksum
+
+
+@named_and_secret
+def test_a_recording_keeps_the_words(is_secret):
+    for record in on_whiteboard("last_index_off_by_one", EQUAL_LOGS, is_secret).branch.records():
+        for because in record.because:
+            assert Reasons().reason(reason_out(because)).sentence == because.sentence
+
+
+def test_each_other_text_marks_its_terms():
+    for rewordings in REWORDINGS.values():
+        for rewording in rewordings:
+            assert "term" not in str(filled(rewording.text, len, "").without("terms"))
