@@ -290,8 +290,11 @@ class EffectText:
         )
 
     def _voters(self) -> Phrase:
-        if (count := self._votes) is None:
+        if (count := self._decided(Counted.VOTES)) is None:
             return NOTHING_SAID
+        if self._votes is None:
+            possible = needing("roles", counted(len(count.voters), "vote"))
+            return say("It counted {count} of {votes}.", count=len(count.agreed), votes=possible)
         template = "It got {votes}."
         if self._concludes and count.is_reached:
             if count.needs_majority:
@@ -410,7 +413,7 @@ class EffectText:
     def _commit(self) -> Phrase:
         count, leader = self._decided(Counted.COPIES), self._server
         last = leader.log.slice_with_compacted(leader.commit_index, leader.commit_index)
-        if count is None or not last or has_secret_bug(self._event_moment):
+        if count is None or not last:
             return NOTHING_SAID
         if count.is_plain and count.is_reached and not count.needs_majority:
             return self._say(
@@ -423,7 +426,8 @@ class EffectText:
         if is_unusual(self._record, self._event_moment) or len(count.agreed) < 2:
             return NOTHING_SAID
         commit = self._record.find(why.LEADER_COMMITS)
-        if commit and (commit.wording or "exception" in commit.values):
+        is_doubtful = commit and (commit.wording or "exception" in commit.values)
+        if is_doubtful or has_secret_bug(self._event_moment):
             template = "It counted {last} as stored on {servers}."
             return self._say(template, last=entries_words(last), servers=self._names(count.agreed))
         quorum = say("a <majority> ({servers})", servers=self._names(count.agreed))
