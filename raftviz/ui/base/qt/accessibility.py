@@ -17,12 +17,16 @@ from PySide6.QtGui import (
     QAccessibleInterface,
 )
 from PySide6.QtWidgets import QAccessibleWidget, QWidget
+from shiboken6 import Shiboken
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 
 _NONE = cast("QAccessibleInterface", None)
 """None, for methods that may return None although PySide's type hints do not allow it."""
+
+_NO_INTERFACE: Any = Shiboken.VoidPtr(0)
+"""The null pointer for ``interface_cast``. PySide crashes if this method returns None."""
 
 _NO_NAMES: list[str] = []
 
@@ -148,9 +152,9 @@ class _ThingAccess(QAccessibleInterface):
     def indexOfChild(self, child: QAccessibleInterface) -> int:  # noqa: ARG002
         return -1
 
-    @guarded(default=cast("Any", None))
+    @guarded(default=_NO_INTERFACE)
     def interface_cast(self, t: QAccessible.InterfaceType) -> Any:
-        return self._actions if t == QAccessible.InterfaceType.ActionInterface else None
+        return self._actions if t == QAccessible.InterfaceType.ActionInterface else _NO_INTERFACE
 
     def setText(self, t: QAccessible.Text, text: str) -> None:
         """Do nothing, because screen readers cannot edit painted texts."""

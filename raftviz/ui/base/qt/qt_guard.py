@@ -32,7 +32,8 @@ def guarded(
     """Catch all exceptions of a method that Qt calls.
 
     Use ``@guarded`` for methods that return None. For other methods, set the value to return after
-    an exception, such as ``@guarded(default=False)``.
+    an exception, such as ``@guarded(default=False)``. If the method returns ``void *`` in C++,
+    use ``VoidPtr(0)``, because None crashes PySide.
     """
     if method is None:
         return lambda wrapped: _guard(wrapped, default)

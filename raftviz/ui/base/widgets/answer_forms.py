@@ -7,6 +7,7 @@ import attrs
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.text_wrap import shortened_to_fit, single_spaced
 from raftviz.ui.base.widgets.buttons import (
     BUTTON_PADDING_PX,
@@ -36,11 +37,13 @@ class _ConfirmButton(WrappingButton):
         self.setProperty("primary", "true")
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
 
+    @guarded(default=QSize())
     def sizeHint(self) -> QSize:
         """Return the width of the text in one line."""
         width = self.fontMetrics().horizontalAdvance(self.text()) + 2 * BUTTON_PADDING_PX
         return QSize(width, super().sizeHint().height())
 
+    @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
         """Let a narrow panel keep its width."""
         return QSize(0, super().sizeHint().height())

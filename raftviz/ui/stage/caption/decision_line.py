@@ -31,11 +31,13 @@ class _Part(QLabel):
         super().__init__()
         self.setTextFormat(Qt.TextFormat.PlainText)
 
+    @guarded(default=QSize())
     def sizeHint(self) -> QSize:
         """Return the width of the text and the height of the font."""
         metrics = self.fontMetrics()
         return QSize(metrics.horizontalAdvance(self.text()) + 1, metrics.height())
 
+    @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
         """Return the size of the whole text."""
         return self.sizeHint()

@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+from itertools import chain
 from pathlib import Path
 
 import pytest
@@ -80,6 +81,35 @@ def test_messages_and_clients_are_accessible_objects(person: Person) -> None:
     names = [interface.text(NAME) for interface in spoken(person.window.canvas)]
     assert len(names) == 5 + len(person.state.clients) + len(flights)
     assert any(name.startswith("AppendEntries from S4 to S2, term 2") for name in names)
+
+
+def interfaces_of(item: QAccessibleInterface) -> list[str]:
+    """Return the names of an object's interfaces. These methods call ``interface_cast`` from C++."""
+    names = [name for name in dir(QAccessibleInterface) if name.endswith("Interface")]
+    assert "textInterface" in names
+    return [name for name in names if getattr(item, name)() is not None]
+
+
+def test_painted_objects_have_actions_and_no_other_interface(person: Person) -> None:
+    person.window.context.show_panel("timeline")
+    widgets = person.window.findChildren(QWidget)
+    items = {view: spoken(view) for view in widgets if hasattr(view, "accessible_things")}
+    for view in (person.window.canvas, person.window.logs, person.window.timeline):
+        assert items[view]
+    for item in chain(*items.values()):
+        assert interfaces_of(item) == ["actionInterface"]
+        # PySide has no method for some of these types.
+        assert all(item.interface_cast(kind) is not None for kind in QAccessible.InterfaceType)
+
+
+def test_a_painted_object_has_no_interface_after_an_exception(
+    person: Person, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server = thing(person, "S3")
+    monkeypatch.delattr(server, "_actions")
+    with qtbot.capture_exceptions() as exceptions:
+        assert interfaces_of(server) == []
+    assert len(exceptions) == 1
 
 
 def test_the_press_action_selects_a_server(person: Person) -> None:
