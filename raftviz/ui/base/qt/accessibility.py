@@ -226,17 +226,19 @@ def _delete(access: _ThingAccess) -> None:
 _kept: dict[int, _ViewAccess] = {}
 """The accessibility interfaces of all widgets.
 
-Without these references, Python would delete the interfaces while Qt still uses them.
+Without these references, Python would delete the interfaces while Qt still uses them. A widget can
+have several: if PySide adds a slot to its class, Qt asks for another interface and keeps the first.
 """
 
 
 def _make(_: str, thing: QObject) -> QAccessibleInterface:
     if not isinstance(thing, QWidget) or not isinstance(thing, HasAccessibleItems):
         return _NONE
-    key = id(thing)
-    _kept[key] = _ViewAccess(thing)
+    access = _ViewAccess(thing)
+    key = id(access)
+    _kept[key] = access
     thing.destroyed.connect(lambda: _kept.pop(key).let_go())
-    return _kept[key]
+    return access
 
 
 @cache

@@ -24,6 +24,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 from pytestqt.qtbot import QtBot
+from shiboken6 import Shiboken
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Hold, Partition
@@ -31,6 +32,8 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
+from raftviz.ui.base.qt.accessibility import Thing, install
+from raftviz.ui.base.theme.geometry import Box
 from tests.ui.user import Person, SharedWindow, open_window
 
 NAME, MORE = QAccessible.Text.Name, QAccessible.Text.Description
@@ -207,6 +210,22 @@ print(QAccessible.accessibleInterface(stays))
     )
     assert done.returncode == 0, done.stderr
     assert done.stdout.splitlines() == ["False None", "None"]
+
+
+def test_a_widget_stays_readable_if_qt_asks_for_a_second_interface(qtbot: QtBot) -> None:
+    class View(QWidget):
+        def accessible_things(self) -> list[Thing]:
+            return [Thing(1, "S1", Box(0, 0, 0, 0), lambda: None)]
+
+    install()
+    view = View()
+    first = QAccessible.uniqueId(QAccessible.queryAccessibleInterface(view))
+    # PySide adds a slot to the class, so Qt no longer finds the first interface.
+    view.windowTitleChanged.connect(view.accessible_things)
+    second = QAccessible.uniqueId(QAccessible.queryAccessibleInterface(view))
+    counts = [QAccessible.accessibleInterface(key).childCount() for key in (first, second)]
+    Shiboken.delete(view)
+    assert counts == [1, 1]
 
 
 def test_accessible_objects_have_the_positions_of_the_painted_servers(person: Person) -> None:
