@@ -3,12 +3,13 @@
 import ctypes
 import os
 import subprocess
-import time
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from PIL import ImageGrab
+
+from tests.desktop_programs import running, virtual_display, wait_for
 
 LAPTOP, PROJECTOR = "X1", "X2"
 
@@ -31,35 +32,6 @@ background-color=0xff008000
     f"[output]\nname={name}\nmode={right - left}x{bottom - top}\n"
     for name, (left, top, right, bottom) in _BOXES.items()
 )
-
-LIMIT_S = 120
-"""This limit only ends a test that hangs."""
-
-
-def wait_for(check):
-    """Call a function until its assertions hold, and return its result."""
-    deadline = time.monotonic() + LIMIT_S
-    while True:
-        try:
-            return check()
-        except AssertionError:
-            if time.monotonic() > deadline:
-                raise
-        time.sleep(0.1)
-
-
-@contextmanager
-def running(*command, **options):
-    """Run a program until the end of the block."""
-    with subprocess.Popen(command, text=True, **options) as process:
-        try:
-            yield process
-        finally:
-            process.terminate()
-            try:
-                process.wait(LIMIT_S)
-            finally:
-                process.kill()
 
 
 class _ClientMessage(ctypes.Structure):
@@ -134,10 +106,8 @@ def open_desktop():
         # The folders of pytest can be too long for the path of a socket.
         folder = stack.enter_context(TemporaryDirectory())
         Path(folder, "weston.ini").write_text(_CONFIGURATION, encoding="utf-8")
-        command = "Xvfb -displayfd 1 -screen 0 2080x768x24 -nolisten tcp -noreset -r"
-        xvfb = stack.enter_context(running(*command.split(), stdout=subprocess.PIPE))
         environment = os.environ | {
-            "DISPLAY": f":{int(xvfb.stdout.readline())}",
+            "DISPLAY": stack.enter_context(virtual_display("2080x768")),
             "WAYLAND_DISPLAY": "weston",
             "XDG_RUNTIME_DIR": folder,
             "QT_QPA_PLATFORM": "wayland",

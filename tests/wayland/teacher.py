@@ -13,7 +13,8 @@ import pytest
 from PIL import Image
 
 import raftviz
-from tests.wayland.desktop import LIMIT_S, open_desktop, running, wait_for
+from tests.desktop_programs import LIMIT_S, running, wait_for
+from tests.wayland.desktop import open_desktop
 
 _DIFFERENT_PIXELS = 1000
 """The pointer and a clock cover fewer pixels than this."""

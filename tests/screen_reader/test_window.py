@@ -1,0 +1,72 @@
+"""Another process reads and operates the real window through AT-SPI, as a screen reader does."""
+
+import re
+
+import pytest
+
+from tests.screen_reader.desktop import open_raftviz
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
+
+PLAN = """---
+title: My class
+---
+
+- 5 min: Welcome.
+- 5 min: [Predict](lesson:mine#who-will-lead).
+"""
+
+
+@pytest.fixture(autouse=True)
+def no_python_errors(capfd):
+    """Fail if raftviz has printed an error and continued, as guarded methods and PySide do."""
+    yield
+    errors = capfd.readouterr().err
+    assert not re.search("Traceback|RuntimeWarning", errors), errors
+
+
+def has_server(names):
+    return any(name.startswith("S1, ") for name in names)
+
+
+def shown_time(names):
+    return next(name for name in names[names.index("Time") :] if re.match(r"\d.*s$", name))
+
+
+def test_the_home_page_can_be_read():
+    with open_raftviz() as reader:
+        reader.expect("S1, ")
+        names = reader.walk()
+        assert has_server(names)
+        assert "Learn Raft" in names
+
+
+def test_a_lesson_can_be_read_after_the_tab_key():
+    with open_raftviz("why-agree") as reader:
+        reader.expect("S1, ")
+        reader.press(*["Tab"] * 12)
+        names = reader.walk()
+        assert has_server(names)
+        assert "Current step" in names
+
+
+def test_a_playing_cluster_can_be_read_and_a_server_crashed(tmp_path):
+    (tmp_path / "three.raft").write_text("raft 1\ncluster 3 seed=7\n", encoding="utf-8")
+    with open_raftviz(tmp_path / "three.raft") as reader:
+        before = reader.expect("S1, ")
+        names = reader.walk()
+        assert has_server(names)
+        assert shown_time(names) != shown_time(before)
+        reader.act("S2, ", "Crash")
+        reader.expect("S2, crashed")
+
+
+def test_a_slide_can_be_read(tmp_path):
+    (tmp_path / "mine.md").write_text(HEAD + CRASH + PREDICTION, encoding="utf-8")
+    (tmp_path / "class.plan.md").write_text(PLAN, encoding="utf-8")
+    with open_raftviz(tmp_path / "class.plan.md") as reader:
+        reader.expect("Slides")
+        reader.press("F11", "Next")
+        reader.expect("Will S1 lead again?")
+        names = reader.walk()
+        assert "Will S1 lead again?" in names
+        assert has_server(names)
