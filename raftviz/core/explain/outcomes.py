@@ -19,6 +19,7 @@ from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.explain.milestone_text import band_sentence, milestone_words
 from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.subject import MISTAKE
+from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import link_words
 from raftviz.core.session.milestone_index import moment_after
@@ -417,6 +418,15 @@ def _with_content(sentence: Phrase, record: Record) -> Phrase:
 
 _SOON_US = 10_000_000
 """Lessons in which only the student starts elections have longer timeouts."""
+
+
+def protection_note(moment: Moment) -> str:
+    """If followers block an election to protect their leader, say so, unless this could answer a question."""
+    secrecy = moment.secrecy
+    is_secret = secrecy.hides_conclusions or secrecy.hides_later_events or secrecy.viewpoint
+    if is_secret or secrecy.hides_terms or moment.history.is_bug_hunt:
+        return ""
+    return str(blocked_election(moment))
 
 
 def silence(moment: Moment) -> str:

@@ -5,11 +5,12 @@ from typing import Any
 
 import attrs
 
+from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.runner import Failure, IneffectiveAction, ScenarioRunner
 from raftviz.core.scenario.syntax_tree import ScenarioWarning
-from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.server_fields import SERVER_FIELDS
@@ -60,6 +61,12 @@ class ScenarioResult:
         """Create the result of a recording."""
         root = history.root
         return cls(title, history, root.time_at(len(root)))
+
+    @property
+    def end(self) -> Moment:
+        """The moment at which the main branch ends."""
+        root = self.history.root
+        return Moment(self.history, root, len(root), self.end_us)
 
 
 def as_json(outcome: ScenarioResult, violations: list[Violation]) -> dict[str, Any]:
@@ -112,6 +119,7 @@ def as_json(outcome: ScenarioResult, violations: list[Violation]) -> dict[str, A
             {"line": warning.line, "explanation": warning.sentence} for warning in outcome.warnings
         ],
         "replay_difference": outcome.replay_difference or None,
+        "blocked_election": str(blocked_election(outcome.end)) or None,
     }
 
 
@@ -185,12 +193,7 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
         yield f"  {host_line(host, history)}"
     for branch in history.branches[1:]:
         yield f"  branch “{branch.name}”: {counted(len(branch) - branch.fork, 'event')}"
-    for note in outcome.notes:
-        yield f"  line {note.line} had no effect: {note.sentence}"
-    for warning in outcome.warnings:
-        yield f"  Warning in line {warning.line}: {warning.sentence}"
-    if outcome.replay_difference:
-        yield f"  Note: {outcome.replay_difference}."
+    yield from _remarks(outcome)
     for failure in outcome.failures:
         yield f"  FAILED in line {failure.line}, at {in_ms(failure.time_us):,.1f} ms: {failure.sentence}"
     for violation in violations:
@@ -202,3 +205,15 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
         )
     if not violations:
         yield f"  {NO_VIOLATION}"
+
+
+def _remarks(outcome: ScenarioResult) -> Iterator[str]:
+    """Yield the lines of the summary that are neither failed checks nor violations."""
+    for note in outcome.notes:
+        yield f"  line {note.line} had no effect: {note.sentence}"
+    for warning in outcome.warnings:
+        yield f"  Warning in line {warning.line}: {warning.sentence}"
+    if outcome.replay_difference:
+        yield f"  Note: {outcome.replay_difference}."
+    if blocked := blocked_election(outcome.end):
+        yield f"  Note: {blocked}"

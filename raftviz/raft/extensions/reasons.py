@@ -211,8 +211,8 @@ IGNORE_LATE_PRE_VOTE = Reason(
 IGNORE_VOTE_REQUEST = Reason(
     "vote_request_ignored",
     "§6, dissertation §4.2.3",
-    "{me} ignored the <vote> request of {other}, <because> {working_leader}. This rule prevents "
-    "{other} from disturbing a working leader.",
+    "{me} ignored the <vote> request of {other}, <because> {working_leader}. This rule is meant "
+    "to keep {other} from disturbing a working leader.",
     rule="protect-leader",
 )
 HAS_NO_VOTE = Reason(

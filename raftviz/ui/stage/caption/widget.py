@@ -9,7 +9,7 @@ from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEv
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
 from raftviz.core.explain.decision_steps import Decision, decision_at
-from raftviz.core.explain.outcomes import silence
+from raftviz.core.explain.outcomes import protection_note, silence
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
@@ -250,8 +250,8 @@ class Caption(QFrame):
         self._arrange()
 
     def show_silence(self, moment: Moment) -> None:
-        """After the sentence about the event, say whether the heartbeats of the leader are missing."""
-        silent = "" if self._has_caption else silence(moment)
+        """After the sentence about the event, say whether heartbeats are missing or block an election."""
+        silent = "" if self._has_caption else silence(moment) or protection_note(moment)
         if silent != self._silence:
             self._silence = silent
             self._say(self._event_text)

@@ -6,7 +6,13 @@ import attrs
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
-from raftviz.core.explain.outcomes import Headline, milestone_headline, moment_headline, silence
+from raftviz.core.explain.outcomes import (
+    Headline,
+    milestone_headline,
+    moment_headline,
+    protection_note,
+    silence,
+)
 from raftviz.core.explain.point import StagePoint, point_at
 from raftviz.core.explain.story import Story, StoryLine
 from raftviz.core.properties.properties import Violation
@@ -113,7 +119,8 @@ class SentenceTracks:
         self._is_visible.append(is_visible + min(passed, count))
         self._events.append((moment.time_us - self._before_us, *texts))
         self._before_us = moment.time_us
-        self._silence.note(count, self._texts.number(silence(moment)) if lacks_leader else 0)
+        remark = silence(moment) if lacks_leader else protection_note(moment)
+        self._silence.note(count, self._texts.number(remark) if remark else 0)
 
     def rest(self, point: StagePoint) -> dict[str, object]:
         """Return the event that a resting point tells, and its texts."""

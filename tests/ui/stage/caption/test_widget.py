@@ -8,6 +8,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.explain.decision_steps import Decision, decision_at
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.point import event_point
+from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
@@ -15,6 +16,7 @@ from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.stage.caption.widget import Caption
 from tests.core.explain.moments import first, outdated_candidate
+from tests.core.properties.sticky_follower import sticky_run
 from tests.ui.worlds import world
 
 
@@ -136,3 +138,12 @@ def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
     band, _ = band_with_refusal(qtbot, 1_400)
     with qtbot.waitSignal(band.steps_wanted), qtbot.assertNotEmitted(band.asked):
         qtbot.mouseClick(band, Qt.MouseButton.LeftButton, pos=band.steps.geometry().center())
+
+
+def test_the_caption_says_that_a_follower_protects_its_leader(qtbot: QtBot) -> None:
+    band, end = Caption(), sticky_run().end
+    qtbot.addWidget(band)
+    band.show_point(event_point(end, []))
+    band.show_silence(end)
+    assert (note := str(blocked_election(end)))
+    assert note in band.accessibleDescription()
