@@ -42,7 +42,7 @@ from tests.system.unicode_samples import EMOJI, PERSIAN
 
 CLUSTER = (
     "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms "
-    "retry_in_turn=on recheck=on remember_leader=on inherit_links=on limit_protection=on"
+    "retry_in_turn=on recheck=on remember_leader=on inherit_links=on limit_protection=on ignore_removed=on"
 )
 
 

@@ -45,3 +45,14 @@ def test_a_follower_ignores_no_candidate_with_an_entry_of_a_later_term(live, las
     live.receive(2, 0, messages.AppendEntriesRequest(1, 2, 0, 0, (), 0))
     live.receive(3, 0, messages.RequestVoteRequest(9, 3, 1, last_log_term))
     assert live.server.current_term == term
+
+
+def test_a_leader_without_responses_still_ignores_a_server_that_is_no_member(live, clock):
+    live.time_out()
+    live.finish_round()
+    live.receive(2, 0, messages.RequestVoteResponse(1, vote_granted=True))
+    for _ in range(5):
+        clock.now_us = live.timer_us
+        live.time_out()
+    live.receive(4, 0, messages.RequestVoteRequest(9, 4, 1, 1))
+    assert live.server.current_term == 1

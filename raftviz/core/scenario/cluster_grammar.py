@@ -125,6 +125,7 @@ SETTINGS = (
     Setting("remember_leader", "remembers_leader", _switch, _on_or_off),
     Setting("inherit_links", "inherits_links", _switch, _on_or_off),
     Setting("limit_protection", "limits_protection", _switch, _on_or_off),
+    Setting("ignore_removed", "ignores_removed", _switch, _on_or_off),
     Setting("answer_only_asked", "answers_only_asked", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
     Setting("drift", "drift", TokenStream.probability, percent_text),
@@ -157,6 +158,7 @@ SAVED_DEFAULTS = Settings(
     remembers_leader=False,
     inherits_links=False,
     limits_protection=False,
+    ignores_removed=False,
 )
 """The values of the settings that the ``cluster`` line of a saved session does not contain.
 

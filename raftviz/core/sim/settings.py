@@ -61,6 +61,9 @@ class Settings:
       leader stops if no majority has responded for an election timeout. A follower stops if the candidate
       has an entry of a later term. With “off”, a deposed leader can prevent elections forever. In a saved
       run without this setting, the value is “off”.
+    - ``ignores_removed``: Whether a leader to which no majority responds still ignores the vote requests of
+      a removed server whose log is no newer. With “off”, this server can depose a leader whose followers
+      are slow. In a saved run without this setting, the value is “off”.
     - ``answers_only_asked``: Whether a server answers only the requests that it has received since its last
       start. With “off”, a leader sends a result for each command that it applies, even if the client has
       asked another server.
@@ -85,6 +88,7 @@ class Settings:
     remembers_leader: bool = True
     inherits_links: bool = True
     limits_protection: bool = True
+    ignores_removed: bool = True
     answers_only_asked: bool = False
     batch_us: int = ms(5)
     drift: float = 0.0

@@ -75,7 +75,13 @@ class Timeouts:
             return True
         members = host.server.log.configuration or self._settings.configuration
         responders = self._responders(host.server, now_us, earlier)
-        return leader_may_work(host.server, members, request, responders)
+        return leader_may_work(
+            host.server,
+            members,
+            request,
+            responders,
+            ignores_removed=self._settings.ignores_removed,
+        )
 
     def _responders(self, leader: Server, now_us: int, earlier: Iterable[Record]) -> Iterator[int]:
         """Yield the servers that have recently responded to a leader.

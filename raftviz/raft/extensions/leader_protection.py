@@ -31,15 +31,24 @@ def leader_may_work(
     configuration: Configuration,
     request: messages.RequestVoteRequest | messages.PreVoteRequest,
     responders: Iterable[int],
+    *,
+    ignores_removed: bool = True,
 ) -> bool:
     """Return whether a server that receives or sends heartbeats can still believe that its leader works.
 
     A leader needs a majority of ``responders``, the servers that responded within an election timeout.
     A follower cannot count them. But if the candidate has an entry of a later term, another leader has
     been elected since. The old leader's lease ended before that election, so voting is safe.
+
+    A majority may only be slow. So with ``ignores_removed``, a leader never gives way to a server that has
+    neither a vote nor a newer log. Such a server knows no members that the leader has missed.
     """
     if server.current_term < request.last_log_term < request.term:
         return False
-    if isinstance(server.role, Leader):
-        return is_quorum({server.id, *responders}, configuration)
-    return True
+    if not isinstance(server.role, Leader):
+        return True
+    log = server.log
+    is_newer = (request.last_log_term, request.last_log_index) > (log.last_term, log.last_index)
+    if ignores_removed and not is_newer and not configuration.has_vote(request.candidate_id):
+        return True
+    return is_quorum({server.id, *responders}, configuration)

@@ -16,7 +16,8 @@ def hears_from_leader(server: Server, heard_recently: bool) -> bool:  # noqa: FB
     """Return whether a server believes that a leader is working, so that it ignores vote requests (§6).
 
     ``heard_recently`` is true if the server received a message from the current leader less than the
-    shortest election timeout ago, or is a leader to which a majority responded in this time. It is false
+    shortest election timeout ago, or is a leader to which a majority responded in this time. Against a
+    removed server whose log is no newer, a leader needs no such responses. The value is false
     if the candidate's log shows that a later leader was elected. With leases, it is also true after a
     restart, because the server may have confirmed a lease before. But in term 0, there was no leader
     yet. And a candidate no longer believes that a leader is working.

@@ -123,3 +123,28 @@ def test_a_bare_majority_has_both_halves_of_a_joint_configuration(seed):
     keep_bare_majority(RandomSource(KeyedRandom(seed), 0), world)
     running = {host.id for host in world.hosts.values() if host.is_up}
     assert len(running & {1, 2, 3}) == len(running & {4, 5, 6}) == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("reads", ["log", "lease"])
+@pytest.mark.parametrize("fault", ["disk 250ms for {}", "cut {} -> S1", "pause {}"])
+@pytest.mark.parametrize("ignores", [True, False])
+def test_a_removed_server_deposes_a_waiting_leader_only_without_the_setting(reads, fault, ignores):
+    world = a_world(4, ignores_removed=ignores, options=Options(reads=reads))
+    for action in ("timeout S1", "members S1 S2 S3"):
+        do(world, action)
+        run(world, 500)
+    do(world, fault.format("S2"), fault.format("S3"))
+    for _ in range(4):
+        do(world, "request x=1")
+        run(world, 500)
+    assert (world.hosts[1].server.current_term == 1) is ignores
+
+
+@pytest.mark.parametrize(("last", "is_ignored"), [((0, 0), True), ((1, 1), True), ((1, 2), False)])
+def test_a_leader_without_a_majority_hears_a_stranger_only_if_its_log_is_newer(last, is_ignored):
+    world = cluster_with(4, members=3, reads="lease")
+    do(world, "crash S2", "crash S3")
+    run(world, 300)
+    request = RequestVoteRequest(9, 4, *last)
+    assert world.believes_in_leader(world.hosts[1], request) is is_ignored

@@ -44,8 +44,9 @@ ELECTIONS = Chapter(
             "A server that has recently received a message from a leader ignores vote requests and their "
             "terms. So the requests of a removed or disconnected server cannot depose a working leader. Except "
             "for pre-votes, this rule applies only with CheckQuorum or leases, or after the members have "
-            "changed. The leader itself ignores vote requests only while a majority responds to it. No server "
-            "ignores a candidate that has an entry of a later term.",
+            "changed. If no majority responds to the leader, the leader itself ignores only removed servers "
+            "whose logs are no newer. No server ignores a candidate that has an entry of a later term. Without "
+            "CheckQuorum, followers can protect a leader that commits nothing.",
             (rules.hears_from_leader,),
             section="§6, dissertation §4.2.3",
         ),

@@ -108,6 +108,8 @@ def before_correction(lesson: Lesson, moves: tuple[LessonMove, ...]) -> Lesson |
 
     Moves do not name their release, so try this lesson if they do not fit.
     """
+    if lesson.settings.ignores_removed:
+        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, ignores_removed=False))
     if lesson.settings.inherits_links and lesson.new_servers:
         return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, inherits_links=False))
     if lesson.settings.limits_protection:

@@ -246,3 +246,19 @@ def test_a_task_with_a_new_server_counts_with_and_without_inherit_links(inherits
     attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
     result = replay(Evidence((*attempts,)), lambda _: with_setting(""))
     assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
+
+
+@pytest.mark.parametrize("ignores", ["on", "off"])
+def test_a_task_after_a_removal_counts_with_and_without_ignore_removed(ignores: str) -> None:
+    def with_setting(setting: str) -> Lesson:
+        head = f"---\ntitle: A test\nservers: 4\ncluster: disk=0ms {setting}\n---\n"
+        return lesson(f"{CRASH}\n# The end\n\nDone.\n", head)
+
+    student = Student(with_setting(f"ignore_removed={ignores}"))
+    for action in ("timeout S1", "members S1 S2 S3", "cut S2 -> S1", "cut S3 -> S1", "heal"):
+        student.run.session.dispatch(act_from_text(action, 4))
+        student.wait(1_000_000)
+    student.crash(1)
+    attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
+    result = replay(Evidence((*attempts,)), lambda _: with_setting(""))
+    assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
