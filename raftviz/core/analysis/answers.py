@@ -17,8 +17,9 @@ from raftviz.core.analysis.fates import Circumstances, FateFinder
 from raftviz.core.analysis.leader_steps import LeaderSteps, leader_steps
 from raftviz.core.analysis.objections import broken_shapes, wrong_leaders
 from raftviz.core.analysis.origin import can_occur
-from raftviz.core.analysis.position import Position, Terms, entries_in
+from raftviz.core.analysis.position import Position, Terms, entries_in, is_majority
 from raftviz.core.analysis.reigns import Possibility
+from raftviz.core.sim.actions.moves import Appoint
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
@@ -43,6 +44,8 @@ _HARMLESS_RULES = frozenset({
     "session_id", "confirmed_round", "read_index", "read_is_ready", "lease_is_valid", "begins_with_no_op",
 })  # fmt: skip
 """The rules that affect no vote, log or disk, so that the answers hold with a bug in them."""
+
+_PRODUCED = Possibility(is_possible=True, reason="This run has led to them.")
 
 FateWord = Literal["safe", "open", "doomed", "unknown"]
 
@@ -123,7 +126,7 @@ class EntryFate:
 class PositionAnswers:
     """The answers about a position, whose logs lack their first ``skipped`` entries.
 
-    If rules or members change, raftviz ``knows_only_elections``, and the ``origin`` says why.
+    If rules or members change, raftviz knows no fates, and ``limitation`` says why.
     """
 
     position: Position
@@ -132,11 +135,18 @@ class PositionAnswers:
     restarts: RestartChances
     fates: tuple[EntryFate, ...]
     skipped: int = 0
-    knows_only_elections: bool = False
+    limitation: str = ""
+
+    @property
+    def knows_only_elections(self) -> bool:
+        """Whether the next election is all that raftviz knows about the future."""
+        return bool(self.limitation)
 
     @property
     def why_fates_are_unknown(self) -> Text:
         """The reason if it is the same for all entries and nothing is known about them, or an empty text."""
+        if self.limitation:
+            return "" if self.limitation == self.origin.reason else self.limitation
         found = [answer for fate in self.fates for answer in (fate.lost, fate.committed)]
         is_shared = found and all(
             answer.is_possible is None and answer == found[0] for answer in found
@@ -213,19 +223,22 @@ def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
 
 
 def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
-    """Answer like ``answers_at``. With changed rules or members, say only who can win."""
+    """Answer like ``answers_at``. With changed rules or members, do not say what can be lost."""
     has_changed_rules = _has_changed_rules(moment)
     is_secret = moment.hides_bug or moment.history.is_bug_hunt
     if is_secret or not (has_changed_rules or members_can_change(moment)):
         return (yield from answers_at(moment))
     _check_servers(moment)
     position, around = position_at(moment, needs_fixed_members=False)
-    cause = "With a changed rule" if has_changed_rules else "If the members can change"
-    origin = Possibility(None, f"{cause}, raftviz knows only who can win.")
-    elections = _elections_at(moment)
-    return PositionAnswers(
-        position, origin, *elections, (), around.skipped, knows_only_elections=True
-    )
+    if has_changed_rules:
+        limitation = "With a changed rule, raftviz knows only who can win."
+        origin = Possibility(None, limitation)
+    else:
+        limitation = "If the members can change, raftviz does not know what can be lost."
+        origin = Possibility(None, "If the members can change, raftviz cannot check given logs.")
+        if (yield from _has_possible_start(moment)):
+            origin = _PRODUCED
+    return PositionAnswers(position, origin, *_elections_at(moment), (), around.skipped, limitation)
 
 
 def winners_after_restart(moment: Moment) -> list[int]:
@@ -349,8 +362,9 @@ def origin_at(moment: Moment) -> Generator[None, None, Possibility]:
     found = Possibility(None, "A snapshot or the length of the logs hides their beginning.")
     if is_whole and not around.skipped:
         found = yield from can_occur(position)
-    if not (found.is_possible or history.settings.start or history.is_recording):
-        return Possibility(is_possible=True, reason="This run has led to them.")
+    is_refuted = found.is_possible is False and history.settings.start
+    if not (found.is_possible or is_refuted) and (yield from _has_possible_start(moment)):
+        return _PRODUCED
     if found.is_possible is not False:
         return found
     alone = yield from can_occur(Position(position.logs))
@@ -360,6 +374,37 @@ def origin_at(moment: Moment) -> Generator[None, None, Possibility]:
         ending = say("With other <leaders> and current <terms>, the logs alone can occur.")
         return attrs.evolve(found, reason=paragraph(found.reason, ending))
     return alone
+
+
+def _has_possible_start(moment: Moment) -> Generator[None, None, bool]:
+    """Return whether a run is a simulation that began with empty disks, or in a position that can occur."""
+    history, branch = moment.history, moment.branch
+    if history.is_recording or not history.settings.start:
+        return not history.is_recording
+    events = {number: branch[number].event for number in branch.act_numbers(0, moment.count)}
+    appointments = [
+        number + 1
+        for number, event in events.items()
+        if isinstance(event, Acted) and isinstance(event.act, Appoint) and not event.note
+    ]
+    count = max(appointments, default=0)
+    start = Moment(history, branch, count, branch[count - 1].time_us if count else 0)
+    try:
+        position, around = position_at(start)
+    except NoPositionError:
+        return False
+    servers = [host.server for host in start.state.hosts.values()]
+    # If given disks lack their votes, a server that is behind can win a term that already had a leader.
+    led = max(server.log.last_term for server in servers)
+    free = [
+        it.id
+        for it in servers
+        if it.current_term < led or (it.current_term == led and not it.voted_for)
+    ]
+    may_repeat_term = min(position.terms.values()) < led and is_majority(free, position.logs)
+    if may_repeat_term or around.skipped or any(server.snapshot for server in servers):
+        return False
+    return bool((yield from can_occur(position)).is_possible)
 
 
 def _candidacies(

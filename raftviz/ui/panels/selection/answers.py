@@ -169,7 +169,7 @@ class Answers(QWidget):
                 "It is committed, so every leader of a future term has it (§5.4)."
             )
         elif self.found and self.found.knows_only_elections:
-            self.reasons.show_plain(str(self.found.origin.reason))
+            self.reasons.show_plain(self.found.limitation)
         for number, fate in enumerate(self.found.fates if self.found and word != "no" else ()):
             if (fate.index, fate.entry[-1]) == (entry.index, entry.term):
                 self._fate, word = number, _LOSS_WORDS[fate.lost.is_possible]
