@@ -12,6 +12,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.state_view import StateView, StoredEntry
+from raftviz.raft.extensions.rules import may_start_election
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.raft.quorum import is_quorum
@@ -47,7 +48,7 @@ def is_up_to_date(_: StateView, host: Host | None, other: Host | None) -> bool:
 
 def would_vote(scene: StateView, voter: Host | None, candidate: Host | None) -> bool:
     """Return whether the candidate would receive this vote in a term in which no server has voted."""
-    if voter is None or candidate is None:
+    if voter is None or candidate is None or voter.disk.full or candidate.disk.full:
         return False
     return _are_in_contact(scene, voter, candidate) and is_up_to_date(scene, candidate, voter)
 
@@ -57,8 +58,9 @@ def can_win(scene: StateView, host: Host | None) -> bool:
     if host is None:
         return False
     members = host.server.log.configuration or scene.settings.cluster.configuration
-    is_voter = members.has_vote(host.id)
-    return is_voter and _is_majority(scene, host, lambda voter: would_vote(scene, voter, host))
+    options = scene.network.current_options(scene.settings.options, host.id)
+    campaigns = options.campaign and may_start_election(host.server, members)
+    return campaigns and _is_majority(scene, host, lambda voter: would_vote(scene, voter, host))
 
 
 def reaches_majority(scene: StateView, host: Host | None) -> bool:
@@ -72,11 +74,18 @@ def can_commit(scene: StateView, host: Host | None) -> bool:
     """Return whether a server is a leader whose new entries a majority would accept."""
     if host is None or not isinstance(host.server.role, Leader):
         return False
+    options = scene.network.current_options(scene.settings.options, host.id)
+    if host.disk.full and not options.parallel_write:
+        return False
     term = host.server.current_term
     return _is_majority(
         scene,
         host,
-        lambda other: _are_in_contact(scene, host, other) and other.server.current_term <= term,
+        lambda other: (
+            _are_in_contact(scene, host, other)
+            and other.can_write
+            and other.server.current_term <= term
+        ),
     )
 
 

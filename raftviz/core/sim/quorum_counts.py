@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.log import Entry
-from raftviz.raft.quorum import Configuration, majority
+from raftviz.raft.quorum import Configuration, is_quorum, majority
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 
@@ -130,7 +130,7 @@ def count_quorum(
     if agreed is None:
         agreed, refused = known_responses(server, what, number)
     uncounted = tuple(sorted(other for other in agreed if not members.has_vote(other)))
-    is_changed = any(getattr(rules, r) is not getattr(RULES, r) for r in DECIDING_RULES[what])
+    is_changed = _is_changed(rules, what)
     is_old = what is Counted.COPIES and number and server.log.term_at(number) != server.current_term
     is_plain = what is not Counted.VOTES or (
         rules.add_vote is RULES.add_vote and rules.has_won is RULES.has_won
@@ -159,6 +159,12 @@ def count_quorum(
     return QuorumCount(what, number, members, tuple(groups), uncounted, is_plain, is_changed)
 
 
+def _is_changed(rules: Rules, what: Counted) -> bool:
+    return rules is not RULES and any(
+        getattr(rules, rule) is not getattr(RULES, rule) for rule in DECIDING_RULES[what]
+    )
+
+
 def would_suffice(
     cluster: Cluster,
     server: Server,
@@ -167,6 +173,8 @@ def would_suffice(
     members: Configuration | None = None,
 ) -> bool:
     """Return whether ``server`` reaches its quorum if these servers agree, one after another."""
+    if not _is_changed(cluster.rules, what):
+        return is_quorum(servers, members or cluster.configuration_of(server))
     count = count_quorum(cluster, server, what, agreed=(), members=members)
     return all(
         group.needed is not None and len({*servers}.intersection(group.voters)) >= group.needed

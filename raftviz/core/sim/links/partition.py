@@ -16,7 +16,7 @@ from raftviz.core.sim.members import Members, members_of
 from raftviz.core.sim.quorum_counts import Counted, would_suffice
 from raftviz.core.sim.server_cluster import with_rules
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.quorum import Configuration, has_voters
+from raftviz.raft.quorum import Configuration, has_voters, is_quorum
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Leader, Server
 
@@ -29,6 +29,7 @@ class PartitionSide:
     """One side of a partition: servers that can exchange messages only with each other.
 
     ``members`` is the configuration that these servers use. If their logs differ, it is one that can commit.
+    ``can_commit`` says whether a server can lead a quorum. Before you tell users, ask ``is_certain``.
     """
 
     servers: tuple[int, ...]
@@ -54,11 +55,18 @@ def partition_sides(
     returns the changed rules by which a server counts. ``limits_protection`` is the setting of the run.
     """
     members = side_members(hosts, network, cluster.configuration)
+    own = {server: _with_own_options(cluster, network, server) for server in hosts}
+    heard = _heard_leaders(hosts, network, own)
     sides = []
     for group in separate_groups(tuple(hosts), network):
         latest = members[min(group)].configuration
         working = _working_configurations(
-            hosts, network, group, cluster, variants_of, limits_protection=limits_protection
+            {server: hosts[server] for server in group},
+            network,
+            own,
+            heard,
+            variants_of,
+            limits_protection=limits_protection,
         )
         side = PartitionSide(
             tuple(sorted(group)),
@@ -124,20 +132,21 @@ def _separate_groups(
         while border:
             rest -= border
             group |= border
-            border = {b for b in rest if any(_is_connected(network, a, b) for a in border)}
+            border = {b for b in rest if any(is_connected(network, a, b) for a in border)}
         found.append(frozenset(group))
     return tuple(found) if len(found) > 1 else ()
 
 
-def _is_connected(network: Network, server: int, other: int) -> bool:
+def is_connected(network: Network, server: int, other: int) -> bool:
+    """Return whether the link between two servers works in both directions."""
     return not (network.is_cut(server, other) or network.is_cut(other, server))
 
 
 def _working_configurations(
     hosts: Mapping[int, Host],
     network: Network,
-    servers: Collection[int],
-    cluster: Cluster,
+    own: Mapping[int, Cluster],
+    heard: Mapping[int, set[int]],
     variants_of: Callable[[int], tuple[str, ...]],
     *,
     limits_protection: bool,
@@ -147,56 +156,66 @@ def _working_configurations(
     If a server receives heartbeats from a leader outside this group, it does not start an election.
     Often, it does not vote for other servers either (``may_vote``).
     """
-    running = [hosts[server].server for server in servers if hosts[server].is_up]
-    own = {server: _with_own_options(cluster, network, server) for server in hosts}
-    heard = _heard_leaders(hosts, network, running, own)
-
-    def has_quorums(server: Server, connected: list[Server]) -> bool:
-        options, needs = own[server.id].options, [Counted.COPIES]
-        is_newest = all(other.current_term <= server.current_term for other in running)
-        if not (is_newest and isinstance(server.role, Leader)):
-            needs += [Counted.PRE_VOTES, Counted.VOTES] if options.pre_vote else [Counted.VOTES]
-        elif options.check_quorum:
-            needs.append(Counted.CONTACTS)
-        changed = with_rules(cluster, variants_of(server.id), {})
-        followers = _possible_followers(server, connected, cluster.configuration)
-        return all(would_suffice(changed, server, what, followers) for what in needs)
+    running = [host.server for host in hosts.values() if host.is_up]
+    term = max((server.current_term for server in running), default=0)
 
     def may_vote(voter: Server, candidate: Server) -> bool:
+        if heard[voter.id] <= {candidate.id}:
+            return True
         if limits_protection and candidate.log.last_term > voter.current_term:
             return True
         protects = own[voter.id].options.pre_vote or own[voter.id].protects_leader(voter)
-        return not (protects and heard[voter.id] - {candidate.id})
+        return not protects
 
-    def may_lead(server: Server) -> bool:
-        if isinstance(server.role, Leader):
-            return True  # A leader that removes itself still commits this change (§6).
-        members = cluster.configuration_of(server)
-        gets_other_members = any(
-            isinstance(leader.role, Leader)
-            and leader.current_term >= server.current_term
-            and _is_connected(network, leader.id, server.id)
-            and cluster.configuration_of(leader) != members
-            and server.id in cluster.configuration_of(leader).members
-            for leader in running
-        )
-        campaigns = members.has_vote(server.id) and own[server.id].options.campaign
-        return campaigns and not gets_other_members
+    working: list[Configuration] = []
+    for candidate in running:
+        members = own[candidate.id].configuration_of(candidate)
+        if members in working or heard[candidate.id]:
+            continue
+        cluster = with_rules(own[candidate.id], variants_of(candidate.id), {})
+        # A leader that removes itself still commits this change (§6).
+        leads = isinstance(candidate.role, Leader) and candidate.current_term == term
+        if not (hosts[candidate.id].can_write or (leads and cluster.options.parallel_write)):
+            continue
+        connected = [
+            other
+            for other in running
+            if (not network.cuts or is_connected(network, candidate.id, other.id))
+            and hosts[other.id].can_write
+            and may_vote(other, candidate)
+        ]
+        has_quorums = _has_quorums(cluster, candidate, connected, leads=leads)
+        if has_quorums and (leads or _campaigns(cluster, network, candidate, running)):
+            working.append(members)
+    return working
 
-    return [
-        cluster.configuration_of(candidate)
-        for candidate in running
-        if may_lead(candidate)
-        and not heard[candidate.id]
-        and has_quorums(
-            candidate,
-            [
-                other
-                for other in running
-                if _is_connected(network, candidate.id, other.id) and may_vote(other, candidate)
-            ],
-        )
-    ]
+
+def _has_quorums(cluster: Cluster, server: Server, followers: list[Server], *, leads: bool) -> bool:
+    """Return whether these followers are enough for a server to become or stay the leader, and to commit."""
+    servers, options = [other.id for other in followers], cluster.options
+    if not would_suffice(cluster, server, Counted.COPIES, servers):
+        return False
+    if leads:
+        return not options.check_quorum or would_suffice(cluster, server, Counted.CONTACTS, servers)
+    last = server.log.last_index, server.log.last_term
+    voters = [other.id for other in followers if log_is_up_to_date(other.log, *last)]
+    needs = [Counted.PRE_VOTES, Counted.VOTES] if options.pre_vote else [Counted.VOTES]
+    return all(would_suffice(cluster, server, what, voters) for what in needs)
+
+
+def _campaigns(cluster: Cluster, network: Network, server: Server, running: list[Server]) -> bool:
+    """Return whether a server starts elections with the members that its log has now."""
+    members = cluster.configuration_of(server)
+    gets_other_members = any(
+        isinstance(leader.role, Leader)
+        and leader.current_term >= server.current_term
+        and is_connected(network, leader.id, server.id)
+        and cluster.configuration_of(leader) != members
+        and server.id in cluster.configuration_of(leader).members
+        for leader in running
+    )
+    may_start = cluster.options.campaign and cluster.rules.may_start_election(server, members)
+    return may_start and not gets_other_members
 
 
 def _with_own_options(cluster: Cluster, network: Network, server: int) -> Cluster:
@@ -208,32 +227,28 @@ def _with_own_options(cluster: Cluster, network: Network, server: int) -> Cluste
 def _heard_leaders(
     hosts: Mapping[int, Host],
     network: Network,
-    servers: Collection[Server],
     own: Mapping[int, Cluster],
 ) -> dict[int, set[int]]:
-    """For each of these servers, return the leaders whose heartbeats it receives and accepts.
+    """For each server, return the leaders whose heartbeats it receives and accepts.
 
-    A leader does not receive its own heartbeats. With CheckQuorum, ignore all leaders, because a leader
-    without a majority soon steps down (dissertation §6.2).
+    A leader does not receive its own heartbeats. Ignore leaders that soon step down, because they reach a
+    higher term. With CheckQuorum, this also holds for a leader without a majority (dissertation §6.2).
     """
-    leaders = [
-        host.server
-        for host in hosts.values()
-        if host.is_up
-        and isinstance(host.server.role, Leader)
-        and not own[host.id].options.check_quorum
-    ]
-    return {
-        server.id: {
-            leader.id
-            for leader in leaders
-            if leader.id != server.id
-            and leader.current_term >= server.current_term
-            and server.id in own[leader.id].configuration_of(leader).members
-            and not network.is_cut(leader.id, server.id)
-        }
-        for server in servers
-    }
+    heard: dict[int, set[int]] = {server: set() for server in hosts}
+    for leader, host in hosts.items():
+        if not (isinstance(host.server.role, Leader) and host.is_up):
+            continue
+        term, members = host.server.current_term, own[leader].configuration_of(host.server)
+        reached = [it for it in members.members if it in hosts and not network.is_cut(leader, it)]
+        near = [it for it in reached if hosts[it].is_up and (it, leader) not in network.cuts]
+        if any(hosts[it].server.current_term > term and hosts[it].can_write for it in near):
+            continue
+        if own[leader].options.check_quorum and not is_quorum(near, members):
+            continue
+        for server in reached:
+            if server != leader and hosts[server].server.current_term <= term:
+                heard[server].add(leader)
+    return heard
 
 
 def can_lead(

@@ -3,8 +3,9 @@
 import msgspec
 
 from raftviz.core.sim.history import Moment, State
-from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.links.partition import Groups, PartitionSide
+from raftviz.core.sim.links.side_certainty import arriving_flights, is_certain
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum, would_suffice
 from raftviz.raft.quorum import Configuration
@@ -13,7 +14,7 @@ from raftviz.system.plurals import counted
 
 
 class SideState(msgspec.Struct, frozen=True, gc=False):
-    """The servers of a side, its size in words, and whether it can commit. None hides the conclusion.
+    """The servers of a side, its size in words, and whether it can commit. None means hidden or not sure.
 
     The conclusion ``is_provisional`` if a change of the members that is under way can reverse it.
     """
@@ -46,6 +47,7 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
 def side_states(
     moment: Moment,
     cluster: State,
+    network: Network,
     groups: Groups,
     sides: tuple[PartitionSide, ...],
     *,
@@ -77,8 +79,11 @@ def side_states(
             words, short = f"{short if all_vote else words} running", f"{short} running"
         if not (is_plain or best.members.outgoing) and (owner := _list_owner(cluster, count)):
             words += f" in {moment.naming.name(owner)}'s log"
-        can_commit = None if hides_conclusions else best.can_commit
-        is_provisional = _may_reverse(moment, cluster, running, can_commit=best.can_commit)
+        hosts = [cluster.hosts[server] for server in running]
+        can_commit, is_provisional = None, False
+        if not hides_conclusions and is_certain(moment, network, hosts, can_commit=best.can_commit):
+            can_commit = best.can_commit
+            is_provisional = _may_reverse(moment, cluster, running, can_commit=can_commit)
         states.append(SideState(group, words, can_commit, best.has_leader, short, is_provisional))
     return tuple(states)
 
@@ -94,7 +99,8 @@ def _list_owner(cluster: State, count: QuorumCount) -> int:
 def _may_reverse(moment: Moment, cluster: State, running: set[int], *, can_commit: bool) -> bool:
     """Return whether a leader is changing to voters with which a side would have the other conclusion.
 
-    The change advances on a side if its own leader can commit, or if a message has passed the barrier.
+    The change advances on a side if its own leader can commit or has committed the last step, or if a message
+    has passed the barrier.
     """
     for host in cluster.hosts.values():
         role, members = host.server.role, host.server.log.configuration
@@ -110,10 +116,10 @@ def _may_reverse(moment: Moment, cluster: State, running: set[int], *, can_commi
         )
         if will_commit == can_commit:
             continue
-        if (role.tasks.change and can_commit and host.id in running) or any(
-            flight.target in running and flight.source not in running
-            for flight in cluster.flights.values()
-            if flight.source > 0 and flight.lost_why != "cut" and type(flight) is not HeldFlight
+        changes = host.server.log.configurations
+        can_advance = can_commit or all(index <= host.server.commit_index for index, _ in changes)
+        if (role.tasks.change and can_advance and host.id in running) or any(
+            arriving_flights(moment, running)
         ):
             return True
     return False

@@ -197,17 +197,19 @@ def stage_state(
         setting = before.setting
         servers, tallies = _after_event(before, moment, cluster)
         clients = client_states(moment, harm) if harm or _has_client(moment) else before.clients
+        sides = before.sides if _keeps_sides(moment, setting) else _sides(moment, cluster, setting)
     else:
         setting = _setting(moment, tuple(hosts), network, harm)
         servers = _servers(moment, cluster, setting.around)
         tallies, clients = tuple(tallies_at(moment, hosts.values())), client_states(moment, harm)
+        sides = _sides(moment, cluster, setting)
     return StageState(
         moment,
         cluster,
         setting,
         servers,
         clients,
-        _sides(moment, cluster, setting),
+        sides,
         _stripes(cluster, servers),
         harm,
         violations,
@@ -314,6 +316,20 @@ def _after_event(
     return tuple(servers), tuple(sorted(tallies))
 
 
+def _keeps_sides(moment: Moment, setting: StageBackdrop) -> bool:
+    """Return whether the last event neither changed a server nor ended a flight that had passed the barrier."""
+    if not setting.groups:
+        return True
+    last = moment.branch[moment.count - 1]
+    if isinstance(last.event, Lost):
+        return last.event.flight.lost_why == "cut"
+    if isinstance(last.event, Delivered) and (source := last.event.flight.source) > 0:
+        is_outside = setting.network.is_cut(source, last.part)
+        if is_outside or not moment.state.hosts[source].is_up:
+            return False
+    return last.keeps_server and setting.network is moment.network
+
+
 def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[SideState, ...]:
     if not setting.groups:
         return ()
@@ -326,7 +342,9 @@ def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Side
     )
     is_hidden = moment.secrecy.hides_conclusions or "commits" not in setting.around.details
     is_hidden |= has_own_rule(moment, Counted.VOTES) or has_own_rule(moment, Counted.COPIES)
-    return side_states(moment, cluster, setting.groups, sides, hides_conclusions=is_hidden)
+    return side_states(
+        moment, cluster, setting.network, setting.groups, sides, hides_conclusions=is_hidden
+    )
 
 
 def _stripes(cluster: State, servers: tuple[ServerState, ...]) -> Stripes:

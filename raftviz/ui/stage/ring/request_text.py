@@ -5,6 +5,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.partition import partition_sides
+from raftviz.core.sim.links.side_certainty import is_certain
 from raftviz.core.sim.members import cluster_at, role_in_cluster
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.raft.sentences import Text, joined, say
@@ -45,7 +46,9 @@ def target_note(moment: Moment, server: int) -> str:
         sentences.append(BOTH_SIDES)
     for side in () if moment.secrecy.hides_conclusions else sides:
         hosts = {other_server: moment.state.hosts[other_server] for other_server in side.servers}
-        if side.can_commit and leader_of(hosts) is None:
+        running = [host for host in hosts.values() if host.is_up]
+        may_elect = side.can_commit and leader_of(hosts) is None
+        if may_elect and is_certain(moment, moment.network, running, can_commit=True):
             names = moment.naming.mentions(side.servers)
             sentences.append(
                 say(

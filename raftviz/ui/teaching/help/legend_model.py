@@ -101,7 +101,8 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
 Links
 side | Partition | No message between servers crosses the tear. Each side says how many servers it has, and
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
-    mean that a change of the members is under way, which can reverse this.
+    mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
+    because of slow links or a bug, a side says only its size.
 contact:both | Client in a partition | A thin line joins each client to the server that it talks to.
     Clients belong to no side.
 cut:both | Cut link | A long barrier: all messages on this link are lost.

@@ -32,6 +32,16 @@ def test_a_leader_that_is_about_to_need_unreachable_voters_commits_only_for_now(
     assert side_of(world, 1).verdicts[0] == "can still commit"
 
 
+def test_a_side_without_a_quorum_may_get_one_from_a_learner_that_catches_up():
+    world = led_by(1, 3, members=2)
+    do(world, "pause S3", "members S1 S2 S3")
+    run(world, 100)
+    do(world, "partition S2")
+    run(world, 30)
+    do(world, "resume S3")
+    assert side_of(world, 1).verdicts[0] == "no commit yet"
+
+
 def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
     world = led_by(1, 5, members=3, seed=60, options=Options(check_quorum=False))
     do(world, "members S4 S5")
