@@ -173,10 +173,15 @@ def _may_lead(moment: Moment, host: Host, running: Sequence[Host], members: Conf
     options = moment.network.current_options(cluster.options, host.id)
     if not (options.campaign or isinstance(role, Candidate)):
         return False
+    may_catch_up = any(isinstance(other.server.role, Leader) for other in running) or any(
+        isinstance(flight.message, AppendEntriesRequest | InstallSnapshotRequest)
+        for flight in arriving_flights(moment, [host.id])
+    )
     voters = [
         voter
         for voter in running
         if has_news
+        or may_catch_up
         or moment.network.all_variants
         or log_is_up_to_date(voter.server.log, log.last_index, log.last_term)
     ]

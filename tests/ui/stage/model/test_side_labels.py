@@ -66,6 +66,11 @@ def test_a_minority_says_only_its_size_if_a_secret_bug_can_let_it_commit():
     assert stage_state(now(world)).sides[0].words == "1 server"
 
 
+def test_a_side_says_only_its_size_while_its_only_possible_leader_catches_up():
+    actions = f"{SPLIT}; cut S1 <-> S3; request x=1 to S1; run 18ms"
+    assert label(actions, 1) == "3 servers"
+
+
 def test_an_obstacle_on_the_other_side_does_not_matter():
     assert label(f"{SPLIT}; latency 400ms for S5", 1) == "3 servers, can commit"
 
