@@ -17,7 +17,7 @@ from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.ui.stage.logs.notes import ComparisonPart, Lines
 
 LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
-AS_REQUESTED = "the request says:"
+AS_REQUESTED = "from the request"
 
 
 def vote_lines(moment: Moment, answer: VoteAnswer) -> Lines:
