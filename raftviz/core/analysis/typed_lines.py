@@ -59,6 +59,7 @@ _LABELS_AND_BULLET = pattern(
 )
 _TWO_COMMANDS = pattern(r"[0-9]\ ?\([a-z][^()]*\)[\s,;|]*t?[0-9]+\ ?\([a-z]")
 _TWO_TRIPLES = pattern(r"(?:\([0-9]+,\ ?[0-9]+,\ ?[a-z][^()]*\)[\s,]*){2}")
+_SHORT_LOG_WITH_REMARK = pattern(r"\([0-9]+,\ ?[0-9]+,\ ?[a-z][a-z\ -]*\)")
 _PART = rf"\ ?(?:term|index|idx|{COMMAND_WORD})\ ?"
 _LEGEND = pattern(rf"\D*[(<\[{{]{_PART}(?:,{_PART}){{1,2}}[)>\]}}]\D*")
 _FIRST_NUMBER = pattern(
@@ -225,7 +226,9 @@ def _have_commands(lines: list[TextPiece]) -> bool:
     has_indexes = lines[2:] and _INDEX_ROW.fullmatch(lines[0].text)
     rows = map(readable_row, lines[1:] if has_indexes else lines)
     forms = _TWO_COMMANDS, _TWO_TRIPLES
-    return any(form.search(line.text) for form in forms for line in lines) or all(
+    if any(form.search(line.text) for form in forms for line in lines):
+        return True
+    return not any(_SHORT_LOG_WITH_REMARK.search(line.text) for line in lines) and all(
         row and all("command" in entry.groupdict() for entry in row.entries) for row in rows
     )
 

@@ -99,3 +99,9 @@ def test_a_remark_gives_only_the_present_role_and_term(remark, notes):
 def test_a_doubtful_crash_is_pointed_out_instead_of_guessed(rest):
     position = read_position(f"S2: 1\nS1: 1 2 {rest}")
     assert (position.down, position.doubts) == (frozenset(), (UNREAD_CRASH,))
+
+
+def test_two_numbers_and_a_word_are_a_log_with_a_remark():
+    position = read_position("S1: (1, 2, slow)\nS2: (1, 1, fast)\nS3: (1, 1, slow)")
+
+    assert position.logs == {1: (1, 2), 2: (1, 1), 3: (1, 1)}
