@@ -10,8 +10,8 @@ from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.shell.lesson_view.step_height import _text_height
 from raftviz.ui.stage.caption.widget import _Sentence
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.notes import RowNote
 from raftviz.ui.stage.logs.pieces import NoteLook
+from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.teaching.homework.grade_tables import _heading
 from tests.ui.fixed_typeface import FixedTypeface
 

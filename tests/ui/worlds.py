@@ -15,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
-from raftviz.ui.stage.logs.notes import facts_of, note_of
+from raftviz.ui.stage.model.cards.notes import facts_of, note_of
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import stage_state

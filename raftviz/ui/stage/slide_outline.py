@@ -11,8 +11,8 @@ import attrs
 
 from raftviz.core.session.selection import Picked
 from raftviz.ui.stage.logs.layout import FEW_SERVERS
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.outline import CardsOutline, cards_outline
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import RingOutline, StageState, has_busy_client, outlined
 

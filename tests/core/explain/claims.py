@@ -15,7 +15,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.variants import known_variant
-from raftviz.ui.stage.logs.vote_notes import vote_lines
+from raftviz.ui.stage.model.cards.vote_notes import vote_lines
 from tests.core.explain.moments import moments
 
 

@@ -21,8 +21,8 @@ from raftviz.raft.messages import (
     InstallSnapshotRequest,
     RequestVoteRequest,
 )
-from raftviz.ui.stage.logs.focus import focus_of
-from raftviz.ui.stage.logs.heads import head_of
+from raftviz.ui.stage.model.cards.focus import focus_of
+from raftviz.ui.stage.model.cards.heads import head_of
 from raftviz.ui.stage.model.state import stage_state
 from tests.extras.check.findings import finding_in
 from tests.ui.worlds import notes_in

@@ -7,8 +7,8 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.ring.display import RingDisplay
 
 

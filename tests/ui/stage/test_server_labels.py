@@ -13,8 +13,8 @@ from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.words import row_words
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.painter import Painter

@@ -18,10 +18,10 @@ from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import longest_log
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.machine import SessionFact, machine_view
-from raftviz.ui.stage.logs.model import figure_table, logs_table
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import HeartbeatLook
+from raftviz.ui.stage.model.cards.state_machines import SessionFact, machine_view
+from raftviz.ui.stage.model.cards.table import figure_table, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import tallies_at
 from raftviz.ui.stage.widget import Stage

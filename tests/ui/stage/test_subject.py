@@ -8,7 +8,7 @@ from raftviz.core.explain.subject import subject_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
-from raftviz.ui.stage.logs.focus import focus_of
+from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 

@@ -13,8 +13,8 @@ from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SeatsMachine
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
-from raftviz.ui.stage.logs.notes import wordings
+from raftviz.ui.stage.model.cards.notes import wordings
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes

@@ -48,8 +48,8 @@ from raftviz.ui.panels.selection.inspection import (
     first_lines,
     paper_row,
 )
-from raftviz.ui.stage.logs.machine import sessions_of, shown_skips
-from raftviz.ui.stage.logs.notes import note_of
+from raftviz.ui.stage.model.cards.notes import note_of
+from raftviz.ui.stage.model.cards.state_machines import sessions_of, shown_skips
 from raftviz.ui.stage.model.state import stage_state
 
 

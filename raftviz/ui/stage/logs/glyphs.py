@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
-from raftviz.ui.stage.logs.notes import wordings
+from raftviz.ui.stage.model.cards.notes import wordings
 
 _POINTERS = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),

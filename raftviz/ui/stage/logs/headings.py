@@ -7,9 +7,9 @@ from raftviz.core.explain.commit_bracket import CommitBracket
 from raftviz.core.explain.receipts import Receipt
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.layout import LogGrid
-from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.pieces import BracketLook, CapsuleLook, Piece, ScenePart, TextLook
 from raftviz.ui.stage.logs.row_pieces import fitting
+from raftviz.ui.stage.model.cards.table import LogsTable
 
 _TOLD = "clients were told", "client got"
 

@@ -21,7 +21,7 @@ from raftviz.ui.stage.logs.columns import (
     shown_indexes,
     wanted_width,
 )
-from raftviz.ui.stage.logs.model import LogRow, LogsTable
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
 _MOST_COLUMNS = 5_000_000
 """The user can scroll through at least this many of the last indexes. Qt cannot scroll much farther."""

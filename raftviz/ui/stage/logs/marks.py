@@ -14,9 +14,9 @@ from raftviz.raft.log import Log
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.layout import LogGrid
-from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, Piece
 from raftviz.ui.stage.logs.row_pieces import deleted_box
+from raftviz.ui.stage.model.cards.table import LogsTable
 
 OUTLINE = 3
 """The distance between a shape and the outer edge of its outline."""

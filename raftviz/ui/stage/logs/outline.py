@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import text_width
-from raftviz.ui.stage.logs.heads import RowHead
 from raftviz.ui.stage.logs.layout import (
     FEW_SERVERS,
     CardNeeds,
@@ -17,8 +16,9 @@ from raftviz.ui.stage.logs.layout import (
     content_width,
     grid_for,
 )
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBody, extent_of
 from raftviz.ui.stage.logs.scene import key_symbols
+from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBody, extent_of
 from raftviz.ui.stage.model.state import StageState
 
 _MEASURED_PX = 20

@@ -10,9 +10,9 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface, box_of, paint_pr
 from raftviz.ui.base.widgets.pixmap_cache import NoCache, PixmapCache
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 
 _SMALLEST_PX, _PROJECTED_PX = 12, 18

@@ -14,9 +14,9 @@ from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.logs.heads import RowHead
-from raftviz.ui.stage.logs.machine import MachineView
-from raftviz.ui.stage.logs.notes import RowNote
+from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.state_machines import MachineView
 
 Ink = Literal["text", "muted", "accent", "broken"]
 """The name of a color of the theme."""

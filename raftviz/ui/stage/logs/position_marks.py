@@ -12,12 +12,12 @@ from raftviz.raft.addresses import standard_name
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.marks import OUTLINE
-from raftviz.ui.stage.logs.model import LogsTable
-from raftviz.ui.stage.logs.notes import Lines, RowNote
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
-from raftviz.ui.stage.logs.vote_notes import compared_by_rule, compared_logs
-from raftviz.ui.stage.logs.waits import NotePart, vote_count
+from raftviz.ui.stage.model.cards.notes import Lines, RowNote
+from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.model.cards.vote_notes import compared_by_rule, compared_logs
+from raftviz.ui.stage.model.cards.waits import NotePart, vote_count
 from raftviz.ui.stage.model.state import StageState
 
 _SIGNS = {"safe": "✓", "open": "○", "doomed": "✗", "unknown": "?"}

@@ -16,7 +16,6 @@ from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.stage.logs.columns import Column
 from raftviz.ui.stage.logs.layout import LogGrid, RowShape
-from raftviz.ui.stage.logs.model import LogRow, RowBody
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     CapsuleLook,
@@ -29,7 +28,8 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.tile_marks import TileMarks
-from raftviz.ui.stage.logs.waits import NotePart
+from raftviz.ui.stage.model.cards.table import LogRow, RowBody
+from raftviz.ui.stage.model.cards.waits import NotePart
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
 

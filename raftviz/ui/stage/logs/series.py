@@ -14,11 +14,11 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.layout import grid_for, still_rooms
-from raftviz.ui.stage.logs.model import LogsTable, extent_of, logs_table
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.table import LogsTable, extent_of, logs_table
 from raftviz.ui.stage.model.state import stage_state
 
 _MARGIN = 3

@@ -4,7 +4,7 @@ import msgspec
 
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
-from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.model.cards.table import LogsTable
 
 
 class TileMarks(msgspec.Struct, frozen=True, gc=False):

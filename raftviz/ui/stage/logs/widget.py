@@ -39,7 +39,6 @@ from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.marks import answer_marks, box_of, differing, user_marks
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
@@ -50,6 +49,7 @@ from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
 from raftviz.ui.stage.logs.renderer import LogsRenderer
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 
 

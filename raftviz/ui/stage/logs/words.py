@@ -12,10 +12,10 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Phrase, Text, joined, paragraph, say
 from raftviz.raft.state_machine import command_words
-from raftviz.ui.stage.logs.knowledge import known_commit, shows_knowledge
-from raftviz.ui.stage.logs.machine import machine_title, shown_skips
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of
 from raftviz.ui.stage.logs.tile_marks import has_rival
+from raftviz.ui.stage.model.cards.known_commits import known_commit, shows_knowledge
+from raftviz.ui.stage.model.cards.state_machines import machine_title, shown_skips
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, durable_index, leaders_of
 from raftviz.ui.stage.model.state import StageState
 
 

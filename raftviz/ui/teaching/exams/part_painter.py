@@ -6,7 +6,7 @@ from raftviz.raft.addresses import standard_name
 from raftviz.raft.log import Log
 from raftviz.teaching.exams.puzzle_part import PuzzlePart
 from raftviz.teaching.exams.question_part import MOST_ENTRIES, ExamPart, Given, Values
-from raftviz.ui.stage.logs.heads import RowHead
+from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.teaching.exams.paper import CENTER, TOP, Paper
 from raftviz.ui.teaching.exams.rows import printed_rows, printed_tiles
 

@@ -3,11 +3,11 @@
 from collections.abc import Mapping, Sequence
 
 from raftviz.raft.log import Log
-from raftviz.ui.stage.logs.heads import RowHead
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBody, extent_of
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBody, extent_of
 
 _WIDTH, _HEADINGS, _ROW = 400, 84, 22
 """The room in which the longest log is not folded, in pixels."""

@@ -11,7 +11,6 @@ import attrs
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.machine import SessionFact
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     BracketLook,
@@ -24,6 +23,7 @@ from raftviz.ui.stage.logs.pieces import (
     PointerLook,
     ProgressLook,
 )
+from raftviz.ui.stage.model.cards.state_machines import SessionFact
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture

@@ -15,8 +15,6 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.logs.heads import RowHead
-from raftviz.ui.stage.logs.machine import MachineView, ValueChip
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     BracketLook,
@@ -30,6 +28,8 @@ from raftviz.ui.stage.logs.pieces import (
     ProgressLook,
     TextLook,
 )
+from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.state_machines import MachineView, ValueChip
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.election_timers import TimerBar
 from raftviz.ui.stage.timeline.index import TimelineIndex

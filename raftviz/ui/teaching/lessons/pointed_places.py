@@ -21,8 +21,8 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.machine import SessionFact
-from raftviz.ui.stage.logs.waits import CountPart, vote_count, waits_of
+from raftviz.ui.stage.model.cards.state_machines import SessionFact
+from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes

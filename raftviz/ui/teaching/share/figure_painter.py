@@ -14,11 +14,11 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.marks import user_marks
-from raftviz.ui.stage.logs.model import LogsTable, figure_table
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.table import LogsTable, figure_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.share.slide_text_column import TextColumn
 

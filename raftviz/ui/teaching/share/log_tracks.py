@@ -22,8 +22,6 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_basis, grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE
-from raftviz.ui.stage.logs.model import LogsTable, RowBuilder, logs_table
-from raftviz.ui.stage.logs.notes import wordings
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BlockLook,
@@ -37,6 +35,8 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene
 from raftviz.ui.stage.logs.words import entry_words
+from raftviz.ui.stage.model.cards.notes import wordings
+from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.help.legend_model import kinds_of_piece
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track

@@ -15,10 +15,10 @@ from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_for
 from raftviz.ui.stage.logs.marks import answer_marks, user_marks
-from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import row_words
+from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.state import quieted
 from raftviz.ui.stage.ring import shapes

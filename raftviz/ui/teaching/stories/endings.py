@@ -12,8 +12,8 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.series import LogsSeries
+from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.stories.ending_tables import hall_tables
 from raftviz.ui.teaching.stories.story import RunEnding

@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.teaching.stories.session import ContinuationSession
 
 

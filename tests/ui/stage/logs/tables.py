@@ -9,9 +9,9 @@ from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words, row_words
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do, led_by
 

@@ -12,10 +12,10 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs import pieces as looks
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.machine import IncomingSnapshot, MachineView, ValueChip
-from raftviz.ui.stage.logs.notes import RowNote
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.waits import NotePart
+from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.state_machines import IncomingSnapshot, MachineView, ValueChip
+from raftviz.ui.stage.model.cards.waits import NotePart
 from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import a_world
 from tests.ui.fixed_typeface import FixedTypeface

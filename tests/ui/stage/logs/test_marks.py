@@ -15,10 +15,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.heads import RowHead
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import figure_table, logs_table
-from raftviz.ui.stage.logs.notes import RowNote
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BracketLook,
@@ -30,8 +27,11 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.logs.words import cell_words
+from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.table import figure_table, logs_table
+from raftviz.ui.stage.model.cards.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
 from tests.core.sim.worlds import a_world

@@ -22,11 +22,11 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
 from raftviz.ui.stage.logs.pieces import BracketLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import a_world, do, led_by, run, wait

@@ -22,12 +22,12 @@ from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.panels.history.rows import move_rows
 from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffers, with_buttons
 from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
 from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence

@@ -15,7 +15,7 @@ from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.notes import note_of
+from raftviz.ui.stage.model.cards.notes import note_of
 from raftviz.ui.stage.model.servers import server_state
 from raftviz.ui.stage.model.state import StageState, stage_state
 from tests.core.sim.worlds import a_world, do, led_by, played, run, wait

@@ -6,7 +6,7 @@ import pytest
 from raftviz.core.explain.harm import NO_HARM
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.ui.stage.logs.model import logs_table
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board

@@ -17,8 +17,8 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
-from raftviz.ui.stage.logs.notes import DAMAGED_DISK
-from raftviz.ui.stage.logs.waits import waits_of
+from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
+from raftviz.ui.stage.model.cards.waits import waits_of
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.teaching.lessons.pointers import read_pointer
 from raftviz.ui.base.theme.theme import THEMES, contrast
-from raftviz.ui.stage.logs.model import logs_table
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring_order import with_neighbors

@@ -5,7 +5,7 @@ import pytest
 from raftviz.raft.log import Log
 from raftviz.teaching.exams.question_part import MOST_ENTRIES
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.stage.logs.heads import RowHead
+from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.teaching.exams.rows import printed_rows, printed_tiles
 
 

@@ -8,7 +8,7 @@ from raftviz.system.class_fields import fields_of
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.model import Pointer
+from raftviz.ui.stage.model.cards.table import Pointer
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign

@@ -21,9 +21,9 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import SUBJECT
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.scene import cluster_picture

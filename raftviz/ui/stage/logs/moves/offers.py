@@ -23,7 +23,6 @@ from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
 from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
-from raftviz.ui.stage.logs.model import LogsTable, leaders_of
 from raftviz.ui.stage.logs.pieces import (
     SELECTION,
     CapsuleLook,
@@ -34,6 +33,7 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.row_pieces import widest_span
+from raftviz.ui.stage.model.cards.table import LogsTable, leaders_of
 from raftviz.ui.stage.model.state import StageState
 
 _BUTTONS = (4.1, 5.9, MENU_BUTTON)

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from raftviz.core.explain.subject import subject_of
-from raftviz.ui.stage.logs.model import RowBuilder, logs_table
+from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import led_by
 from tests.ui.stage.logs.tables import moments

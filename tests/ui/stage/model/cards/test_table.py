@@ -11,11 +11,11 @@ from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.ui.stage.logs.focus import focus_of
-from raftviz.ui.stage.logs.heads import head_of
-from raftviz.ui.stage.logs.machine import machine_view
-from raftviz.ui.stage.logs.model import extent_of, logs_table
 from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
+from raftviz.ui.stage.model.cards.focus import focus_of
+from raftviz.ui.stage.model.cards.heads import head_of
+from raftviz.ui.stage.model.cards.state_machines import machine_view
+from raftviz.ui.stage.model.cards.table import extent_of, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do, led_by, played, run, wait
 from tests.ui.stage.logs.tables import moments, now, repair, sending, table_at

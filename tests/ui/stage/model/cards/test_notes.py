@@ -7,7 +7,7 @@ from raftviz.core.scenario.report import host_line
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.panels.selection.inspection import SelectionRow
 from raftviz.ui.panels.selection.model import inspect, inspect_server
-from raftviz.ui.stage.logs.vote_notes import CHANGED_RULE, LEADS
+from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE, LEADS
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.sim.worlds import do, led_by, played, run, wait
 from tests.ui.stage.logs.tables import moments, now, table_at

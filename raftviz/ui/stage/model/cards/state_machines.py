@@ -14,8 +14,8 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.logs.knowledge import shows_knowledge, waiting_read
-from raftviz.ui.stage.logs.waits import NotePart
+from raftviz.ui.stage.model.cards.known_commits import shows_knowledge, waiting_read
+from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.state import StageState
 
 _TITLES = {"seats": "seats sold", "counter": "counter", "lock": "lock"}

@@ -14,8 +14,8 @@ from raftviz.core.sim.members import has_lease
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.logs.storage import storage_facts
-from raftviz.ui.stage.logs.waits import NotePart, saving_words, vote_count, waits_of
+from raftviz.ui.stage.model.cards.storage import storage_facts
+from raftviz.ui.stage.model.cards.waits import NotePart, saving_words, vote_count, waits_of
 from raftviz.ui.stage.model.state import StageState
 
 DAMAGED_DISK = "disk: damaged"

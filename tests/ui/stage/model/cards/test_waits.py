@@ -11,8 +11,8 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.staging import (
     Staging,
 )
-from raftviz.ui.stage.logs.model import RowBuilder, logs_table
-from raftviz.ui.stage.logs.notes import RowNote, fact_wordings, facts_of, note_of, wordings
+from raftviz.ui.stage.model.cards.notes import RowNote, fact_wordings, facts_of, note_of, wordings
+from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.card_lines import line_faults

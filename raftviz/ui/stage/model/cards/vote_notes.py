@@ -14,7 +14,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Log
 from raftviz.raft.server import Candidate, Leader, Server
-from raftviz.ui.stage.logs.notes import ComparisonPart, Lines
+from raftviz.ui.stage.model.cards.notes import ComparisonPart, Lines
 
 LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
 AS_REQUESTED = "from the request"

@@ -14,7 +14,7 @@ from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, PreCandidate, Server
 from raftviz.system.plurals import counted
-from raftviz.ui.stage.logs.knowledge import waiting_read
+from raftviz.ui.stage.model.cards.known_commits import waiting_read
 from raftviz.ui.stage.model.servers import is_candidate
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.tallies import label_of

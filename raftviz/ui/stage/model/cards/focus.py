@@ -13,7 +13,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.raft.log import Entry
-from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_in
+from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_in
 
 
 class Deletion(msgspec.Struct, frozen=True, gc=False):

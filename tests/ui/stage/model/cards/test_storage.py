@@ -9,8 +9,8 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.card_glyphs import draw_facts
-from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import FactsLook
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
 

@@ -8,7 +8,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.server import Persistent, Server
-from raftviz.ui.stage.logs.waits import NotePart
+from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.state import StageState
 
 StoragePlace = Literal["disk", "memory", "wiped", "lost"]

@@ -16,10 +16,10 @@ from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.plurals import counted
-from raftviz.ui.stage.logs.focus import LogsFocus
-from raftviz.ui.stage.logs.notes import SPARE_VOTE, Lines
-from raftviz.ui.stage.logs.replication import ConsistencyCheck
-from raftviz.ui.stage.logs.vote_notes import vote_lines
+from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck
+from raftviz.ui.stage.model.cards.focus import LogsFocus
+from raftviz.ui.stage.model.cards.notes import SPARE_VOTE, Lines
+from raftviz.ui.stage.model.cards.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.tallies import LABELS
 

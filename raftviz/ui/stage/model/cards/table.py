@@ -32,10 +32,24 @@ from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
-from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
-from raftviz.ui.stage.logs.heads import RowHead, head_of
-from raftviz.ui.stage.logs.knowledge import known_commit, question_hides_commits, read_indexes
-from raftviz.ui.stage.logs.machine import (
+from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_of
+from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
+from raftviz.ui.stage.model.cards.heads import RowHead, head_of
+from raftviz.ui.stage.model.cards.known_commits import (
+    known_commit,
+    question_hides_commits,
+    read_indexes,
+)
+from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
+from raftviz.ui.stage.model.cards.notes import (
+    Lines,
+    RowNote,
+    facts_of,
+    note_of,
+    shows_members,
+    uses_facts,
+)
+from raftviz.ui.stage.model.cards.state_machines import (
     IncomingSnapshot,
     MachineView,
     incoming_snapshot,
@@ -47,17 +61,7 @@ from raftviz.ui.stage.logs.machine import (
     shows_sessions,
     snapshot_values,
 )
-from raftviz.ui.stage.logs.news import news_of, seen_news, shows_check
-from raftviz.ui.stage.logs.notes import (
-    Lines,
-    RowNote,
-    facts_of,
-    note_of,
-    shows_members,
-    uses_facts,
-)
-from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_of
-from raftviz.ui.stage.logs.waits import lagging_learners, shows_saving
+from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving
 from raftviz.ui.stage.model.state import StageState
 
 _MOST_TICKETS = 30

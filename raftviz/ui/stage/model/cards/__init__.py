@@ -1,0 +1,1 @@
+"""What the cards show. ``table.py`` joins the parts."""
