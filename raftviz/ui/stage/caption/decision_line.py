@@ -105,8 +105,8 @@ def _choices(decision: Decision | None) -> Iterator[tuple[_Texts, float]]:
     result = f" {ARROW}{decision.result}" if decision.result else ""
 
     def texts(first: int, end: int) -> _Texts:
-        earlier = ["…"] * (first > 0) + [step.text for step in steps[first:at]]
-        later = [step.text for step in steps[at + 1 : end]] + ["…"] * (end < len(steps))
+        earlier = (["…"] if first > 0 else []) + [step.text for step in steps[first:at]]
+        later = [step.text for step in steps[at + 1 : end]] + (["…"] if end < len(steps) else [])
         head = "".join(text + SEPARATOR for text in earlier)
         tail = "".join(SEPARATOR + text for text in later)
         if wrong or failed:

@@ -240,7 +240,8 @@ class Caption(QFrame):
         """Name the section of the paper, unless it needs more than a third of the width."""
         self._section, text = section, f"Why? {section}".rstrip()
         fits = self._why.fontMetrics().horizontalAdvance(text) <= self.width() / 3
-        self._why.setText((text if fits else "Why?") * (self._has_reason and not self._is_on_slide))
+        label = text if fits else "Why?"
+        self._why.setText(label if self._has_reason and not self._is_on_slide else "")
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:

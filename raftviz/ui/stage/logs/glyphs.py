@@ -129,7 +129,7 @@ def _capsule(look: pieces.CapsuleLook, box: Box, theme: Theme, typeface: Typefac
         "pointed": (theme.accent, theme.accent_soft, theme.accent),
     }[look.kind]
     corner = min(box.h / 2 - 1, look.size if look.kind in ("receipt", "harm") else 6)
-    outline = Stroke(line, theme.stroke, (4.0, 3.0) * (look.kind == "slot"))
+    outline = Stroke(line, theme.stroke, (4.0, 3.0) if look.kind == "slot" else ())
     yield Figure(rounded(box.grown(-0.5, -0.5), corner), outline, fill)
     yield from _lines(look.lines, box, look.size, ink, typeface, bold=look.kind == "harm")
 

@@ -26,7 +26,7 @@ def table_words(state: StageState, table: LogsTable) -> str:
     naming, leaders = state.moment.naming, leaders_of(state.cluster.hosts)
     leader = f"Leader: {naming.name(leaders[0].id)}" if leaders else "No leader"
     committed = state.moment.committed.last_index
-    commits = f" Last committed entry: {committed or 'none'}." * ("commits" in table.details)
+    commits = f" Last committed entry: {committed or 'none'}." if "commits" in table.details else ""
     if table.commit.committer:
         commits = f" {table.commit.committer} committed the entries up to {table.commit.end}."
     words = f"{leader}.{commits} Last entry: {table.last_index or 'none'}."
@@ -176,7 +176,7 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     elif index <= durable_index(host):
         lines.append("On disk.")
     else:
-        loss = " The entry would be lost if the server crashed now." * concludes
+        loss = " The entry would be lost if the server crashed now." if concludes else ""
         lines.append(f"Not on disk yet.{loss}")
     for leader in leaders_of(state.cluster.hosts)[:1] if concludes else ():
         term = leader.server.log.term_at(index)

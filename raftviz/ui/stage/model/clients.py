@@ -52,8 +52,9 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if self.is_rejected:
             return f"rejected by {self.asked}", "rejected"
         if self.receipts:
-            receipts = ", then ".join(self.receipts) + " ✗" * self.is_broken
-            return f"{'then ' * self.is_later}got {receipts}", receipts
+            receipts = ", then ".join(self.receipts) + (" ✗" if self.is_broken else "")
+            verb = "then got" if self.is_later else "got"
+            return f"{verb} {receipts}", receipts
         if not self.asked:
             return ("",)
         short = f"waits at {self.asked}", "waits"
@@ -67,7 +68,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def words(self) -> str:
         """What the symbol says, such as “Client C1 got ok: x=1”."""
-        status = self.status.removesuffix(" ✗") + " (broken)" * self.is_broken
+        status = self.status.removesuffix(" ✗") + (" (broken)" if self.is_broken else "")
         return f"{self.name if self.is_passenger else f'Client {self.name}'} {status}".strip()
 
 

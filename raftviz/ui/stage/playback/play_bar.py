@@ -105,7 +105,8 @@ class PlayBar(QFrame):
     def _fit(self) -> None:
         """If the slider would become too short, omit the speed, the drawer's button and then the time."""
         needed = [*self.buttons.values(), *self.tools.values()]
-        needed += [self.present] * (not self.present.isHidden())
+        if not self.present.isHidden():
+            needed.append(self.present)
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
         for button in (self.time, self.drawer, self.speed):

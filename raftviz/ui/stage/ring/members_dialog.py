@@ -34,7 +34,7 @@ class MembersDialog(ScrollingDialog):
         grid = QGridLayout()
         self.boxes: dict[int, CheckBox] = {}
         for server in range(1, max(self._existing, most) + 1):
-            title = self._naming.name(server) + " (new)" * (server > self._existing)
+            title = self._naming.name(server) + (" (new)" if server > self._existing else "")
             box = self.boxes[server] = CheckBox(literal(title))
             box.setChecked(server in self._wanted)
             box.toggled.connect(self._describe)

@@ -248,7 +248,7 @@ def band_words(index: TimelineIndex, band: Band) -> Text:
         role=role,
         term=term,
         paused=paused,
-        comma="," * bool(since),
+        comma="," if since else "",
         since=since,
     )
     if band.event < 0:

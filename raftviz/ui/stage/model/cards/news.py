@@ -94,7 +94,8 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
         if answer.is_granted and state.moment.staging.is_slide:
             continue  # The head of the row shows this vote.
         is_spare = answer.is_granted and _has_won_without(state, election, naming.name(voter))
-        yield voter, vote_lines(state.moment, answer) + (SPARE_VOTE,) * is_spare
+        reply = vote_lines(state.moment, answer)
+        yield voter, (*reply, SPARE_VOTE) if is_spare else reply
     if not state.is_whiteboard or election.prospect in (Prospect.OPEN, Prospect.WON):
         return
     if secrecy.hides_conclusions:  # Only count the answers that the other rows show.

@@ -234,7 +234,7 @@ def _value_text(moment: Moment, replica: Replica, key: str) -> str:
     text = replica.values[key]
     if moment.history.settings.options.machine not in _TITLES:
         text = f"{key}={text}"
-    return for_display(text[:_LONGEST_VALUE] + "…" * (len(text) > _LONGEST_VALUE))
+    return for_display(f"{text[:_LONGEST_VALUE]}…" if len(text) > _LONGEST_VALUE else text)
 
 
 def sessions_of(state: StageState, host: Host, repeats: Sequence[int]) -> list[SessionFact]:

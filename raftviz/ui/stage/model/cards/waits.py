@@ -80,7 +80,8 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
     named = short = counted(len(count.agreed), noun)
     # With another rule, the candidate stores only a number.
     if count.agreed and (cluster.rules.add_vote is RULES.add_vote or noun != "vote"):
-        named = f"{noun}{'s' * (len(count.agreed) > 1)} from {_names(state, count.agreed)}"
+        nouns = f"{noun}s" if len(count.agreed) > 1 else noun
+        named = f"{nouns} from {_names(state, count.agreed)}"
         if count.agreed == (host.id,):
             named = f"has its own {noun}"
     if state.moment.staging.is_slide:
@@ -233,9 +234,9 @@ def _is_on_ring(state: StageState, server: Server, count: QuorumCount) -> bool:
 def _need(count: QuorumCount, noun: str, subject: str = "") -> CountPart:
     """Say how many slots are empty, such as “#7 needs 1 more confirmation”."""
     lacks = [(size, age) for size, age in zip(count.missing, ("old", "new"), strict=False) if size]
-    (number, age), more = lacks[0], " more" * bool(count.agreed)
-    short = f"needs {number}{more}"
-    whole = f"{short} {noun}{'s' * (number > 1)}"
+    number, age = lacks[0]
+    short = f"needs {number} more" if count.agreed else f"needs {number}"
+    whole = f"{short} {noun}s" if number > 1 else f"{short} {noun}"
     if count.members.outgoing:
         whole += f" from the {age} members"
         short += f" {age}"
@@ -249,7 +250,7 @@ def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = 
     """Add to each wording how many more servers are needed. ``title`` begins the shortest wording."""
     if state.moment.secrecy.hides_conclusions or hides_rules(state.moment):
         return CountPart(*texts)
-    more = " more" * bool(count.agreed)
+    more = " more" if count.agreed else ""
     if has_own_rule(state.moment, count.what):
         need = short = "needs an unknown number"
     elif None in count.missing:
