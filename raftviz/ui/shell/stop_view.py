@@ -13,7 +13,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.stage.model.cards.table import figure_table
+from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.share.figure_painter import paint_figure

@@ -1,12 +1,16 @@
 """Paints the stage without widgets, for handouts and exported pictures."""
 
+from collections.abc import Callable
+
 import attrs
 from PySide6.QtGui import QFont, QPainter
 
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import StageLayout
+from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.painter import logs_room, paint_logs
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
@@ -21,7 +25,7 @@ def paint_stage(
     areas: StageLayout,
     theme: Theme,
     *,
-    is_lesson: bool = False,
+    measures: Callable[[LogsRoom], LogsRoom] = lambda room: room,
 ) -> None:
     """Paint the ring and the logs, unless their area is empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
@@ -35,5 +39,5 @@ def paint_stage(
         painter.save()
         painter.translate(logs.x, logs.y)
         room = logs_room(logs.w, logs.h, style, has_ring=bool(ring.w))
-        paint_logs(painter, frame, room._replace(is_lesson=is_lesson), style)
+        paint_logs(painter, logs_table(frame.state, frame.subject), measures(room), style)
         painter.restore()

@@ -20,8 +20,10 @@ from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import HeartbeatLook
+from raftviz.ui.stage.logs.rooms import slide_room
+from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.cards.state_machines import SessionFact, machine_view
-from raftviz.ui.stage.model.cards.table import figure_table, logs_table
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import tallies_at
 from raftviz.ui.stage.widget import Stage
@@ -106,7 +108,7 @@ def assert_nothing_moves(stage: Stage, slide: Slide) -> None:
 def test_a_shipped_figure_keeps_its_grid(plan: Path):
     (slide,) = read_plan(plan.read_bytes()).slides
     prepared, grids = result_of(preparing(slide, LESSONS, ())), set()
-    room = LogsRoom(870, 600, has_ring=False, is_slide=True)
+    room = slide_room(LogsRoom(870, 600, has_ring=False))
     for stop in prepared.stops:
         prepared.restore(stop)
         table = figure_table(stage_state(prepared.session.moment), prepared.labels)
@@ -204,7 +206,7 @@ def test_a_low_and_wide_stage_has_its_notes_beside_the_tiles(stage: Stage):
 
 def test_the_cards_of_a_what_if_can_be_read_from_the_last_row():
     table = logs_table(stage_state(board(COMMITTED, "5").moment))
-    room = LogsRoom(890, 510, has_buttons=True, is_slide=True)
+    room = slide_room(LogsRoom(890, 510, has_buttons=True))
     assert cards_outline([table]).grid(table, room).shape.small >= 22
 
 

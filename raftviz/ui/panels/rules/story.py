@@ -23,7 +23,8 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.labels import READING_SCALE
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.row_list import AnyIndex
-from raftviz.ui.stage.logs.series import LogsSeries, still_table
+from raftviz.ui.stage.logs.series import LogsSeries
+from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 _BAR, _GAP, _PADDING = 3, 6, 2

@@ -21,6 +21,7 @@ from raftviz.ui.stage.logs.columns import (
     shown_indexes,
     wanted_width,
 )
+from raftviz.ui.stage.logs.pieces import Ink
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
 _MOST_COLUMNS = 5_000_000
@@ -129,37 +130,31 @@ class LogsRoom(NamedTuple):
     """Whether a ring shows the network. Otherwise a line below the rows tells of partitions."""
     has_buttons: bool = False
     """Whether the rows leave room for buttons, and for the leader's next entry."""
-    is_slide: bool = False
-    """Whether large text matters more than room for later entries."""
+    fits_contents: bool = False
+    """Whether the text grows until it fills the tiles, and leaves no room for later entries."""
     has_notes: bool = True
     """Whether the cards leave room for notes, which can appear later. Otherwise they end with their contents."""
     least_head: float = 0
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
-    is_lesson: bool = False
-    offers_mishaps: bool = False
+    prefers_entries: bool = False
+    """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
+    has_narrow_ends: bool = False
+    """Whether the column of the next entry can shrink, and even a state machine that is the topic."""
+    has_bar: bool = False
+    """Whether the buttons stand in a bar outside the cards."""
+    most_links: int = 2
+    """The number of links for changing the members below the cards. The ``mishaps_link`` follows them."""
+    mishaps_link: str = ""
+    facts_ink: Ink = "muted"
+    has_key_of_cards: bool = False
+    """Whether the key explains each fill of the tiles, and nothing of the ring."""
     needs: CardNeeds | None = None
     """What the cards will show, if this is known in advance. They then keep no other room."""
 
     @property
-    def prefers_entries(self) -> bool:
-        """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
-        return self.is_slide or self.is_lesson
-
-    @property
-    def mishaps_link(self) -> str:
-        """The text of the link below the cards, if any. In a narrow room, it leaves space for the key."""
-        if not self.offers_mishaps:
-            return ""
-        if self.is_lesson:  # The text of a step can name the link.
-            return "Lose or hold…"
-        if self.width < 42 * self.size:
-            return "Lose…"
-        return "Lose or hold a message…" if self.width >= 54 * self.size else "Lose or hold…"
-
-    @property
     def has_menus(self) -> bool:
-        """Whether a card has at least the button for its menu. A slide has its bar instead."""
-        return self.has_buttons and not self.is_slide
+        """Whether a card has at least the button for its menu."""
+        return self.has_buttons and not self.has_bar
 
 
 class RowShape(msgspec.Struct, frozen=True, gc=False):
@@ -275,13 +270,11 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     @property
     def links(self) -> tuple[Box, ...]:
         """The places of *Add a server* and, if the key leaves room for it, of *Change members…*."""
-        if self.room.is_lesson and self.room.offers_mishaps:
-            return ()
         size, line = self.shape.small, self.footer
         first = line._replace(w=9 * size)
-        if self.room.is_slide or self.room.is_lesson or line.w < _TWO_LINKS * size:
-            return (first,)
-        return first, line._replace(x=first.x + first.w, w=11 * size)
+        second = line._replace(x=first.x + first.w, w=11 * size)
+        fitting = (first,) if line.w < _TWO_LINKS * size else (first, second)
+        return fitting[: self.room.most_links]
 
     def index_at(self, x: float) -> int:
         """Return the index of the column at ``x``, or 0 for the names, folds and empty room."""
@@ -327,11 +320,11 @@ def grid_for(
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
-    term = _TERM_BESIDE * small if is_low or "sessions" in table.details else 0
-    if last and (needs or (room.is_slide and not table.has_commands)):
+    term = _TERM_BESIDE * small if is_low or table.has_serials else 0
+    if last and (needs or (room.fits_contents and not table.has_commands)):
         spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
-    unused = last if room.is_lesson and last > max(table.used_index, reach) else 0
+    unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
     across = ColumnRoom(left, free, small, fold, tight, term, unused)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
@@ -388,7 +381,7 @@ def _logs_width(table: LogsTable, last: int) -> float:
     if not table.has_commands:
         return last * _TERM_ONLY
     extent, size = table.extent, _LARGEST_PX
-    term = _TERM_BESIDE * size * ("sessions" in table.details)
+    term = _TERM_BESIDE * size if table.has_serials else 0
     room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term)
     indexes = range(extent.compacted + 1, last + 1)[-_MOST_SLIDE_COLUMNS:]
     tiles = sum(wanted_width(extent.logs, index, room) for index in indexes) / size
@@ -401,7 +394,7 @@ def grid_basis(table: LogsTable) -> object:
     named = focus.entries, focus.check, focus.deletions, table.selected_check, table.counted_indexes
     rows = [row.head.label for row in table.rows]
     parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
-    return table.extent, named, rows, parts, table.commit, table.harm, table.details, table.you
+    return table.extent, named, rows, parts, table.commit, table.harm, table.has_serials, table.you
 
 
 def _important_indexes(table: LogsTable, last: int) -> list[int]:
@@ -443,7 +436,7 @@ def _end_widths(
             needed = 3 * column + ceil(FOLD * size)
         if has_note or free - machine < needed:
             machine = 0
-    elif room.is_lesson and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
+    elif room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
         machine = round(_TWO_SEATS * size)
     if free - machine < column:
         machine = 0
@@ -467,7 +460,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         if _NARROW_SLIDE * room.least <= across < room.least:
             return floor(across)
         return max(room.least, floor(min(across, needs.size_in(room.height, rows))))
-    if room.is_slide:
+    if room.fits_contents:
         machine = _machine_width(table) if table.is_machine_topic or rows <= FEW_SERVERS else 0
         across = room.width / (_HEAD + log_width + machine)
         wanted = min(across, room.height / (_SLIDE_CARDS[lines] * rows + 7), _LARGEST_SLIDE_PX)
@@ -480,7 +473,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         wanted = min(wanted, room.width / 32)  # Five entries fit beside a fold.
     if lines:  # The second line needs room beside the tiles, or else below them.
         below = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
-        beside = _PLAIN_HEAD + log_width + _NOTE if room.is_slide else _SHORT_CARD
+        beside = _PLAIN_HEAD + log_width + _NOTE if room.fits_contents else _SHORT_CARD
         wanted = min(wanted, max(room.width / min(beside, _SHORT_CARD), below))
     return max(room.least, floor(min(wanted, room.height / (1.9 * rows + 7))))
 

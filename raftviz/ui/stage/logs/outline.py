@@ -6,7 +6,6 @@ from itertools import chain
 import attrs
 from msgspec.structs import replace
 
-from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.stage.logs.layout import (
     FEW_SERVERS,
@@ -18,8 +17,7 @@ from raftviz.ui.stage.logs.layout import (
 )
 from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.cards.heads import RowHead
-from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBody, extent_of
-from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
 
 _MEASURED_PX = 20
 """The size in which texts are measured."""
@@ -37,20 +35,10 @@ class CardsOutline:
     steady: frozenset[int] = frozenset()
     """The followers whose nextIndex and matchIndex are left out, because only those of others change."""
 
-    def shown(self, table: LogsTable, state: StageState) -> LogsTable:
-        """Return a table as the slide shows it. In a decision, each server keeps its row."""
-        if not table.you:
-            rows = (
-                replace(row, pointers=()) if row.server in self.steady else row
-                for row in table.rows
-            )
-            return attrs.evolve(table, rows=tuple(rows))
-        known, name = {row.server: row for row in table.rows}, state.moment.naming.name
-        label_of = state.moment.staging.label_of
-        body = RowBody(Log(), unknown=frozenset({"log"} if table.last_index else ()))
+    def shown(self, table: LogsTable) -> LogsTable:
+        """Return a table without the indexes of the ``steady`` followers."""
         rows = (
-            known.get(server) or LogRow(server, RowHead(name(server), label=label_of(server)), body)
-            for server in state.cluster.hosts
+            replace(row, pointers=()) if row.server in self.steady else row for row in table.rows
         )
         return attrs.evolve(table, rows=tuple(rows))
 
@@ -106,7 +94,7 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         max(head + content_width(whole, has_machine=whole.is_machine_topic or is_useful), line) + 1,
         max(map(_lines_below, rows)),
         max(map(_heading_lines, tables)),
-        has_key=any(any(key_symbols(table, is_slide=True)) for table in tables),
+        has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
         note=0 if any(row.pointers or row.incoming for row in rows) else line / 2 + 2,
     )
     if least:
@@ -123,7 +111,7 @@ def _whole(tables: Sequence[LogsTable]) -> LogsTable:
     return LogsTable(
         tuple(rows.get(at) or tables[0].rows[0] for at in range(1, max(rows) + 1)),
         replace(extent_of(logs), logs=tuple(logs), last_index=last),
-        details=frozenset(detail for table in tables for detail in table.details),
+        has_serials=any(table.has_serials for table in tables),
         machine_title=title,
         is_machine_topic=any(
             (table.is_machine_topic and not table.harm.tiles) or table.has_sessions

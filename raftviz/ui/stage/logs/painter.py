@@ -12,8 +12,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.model.cards.table import logs_table
-from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.cards.table import LogsTable
 
 _SMALLEST_PX, _PROJECTED_PX = 12, 18
 
@@ -24,9 +23,8 @@ def logs_room(width: float, height: float, style: Style, *, has_ring: bool = Tru
     return LogsRoom(width, height, round(_SMALLEST_PX * style.unit), least, has_ring)
 
 
-def paint_logs(painter: QPainter, frame: StageFrame, room: LogsRoom, style: Style) -> None:
-    """Paint the logs of a frame, without a widget."""
-    table = logs_table(frame.state, frame.subject)
+def paint_logs(painter: QPainter, table: LogsTable, room: LogsRoom, style: Style) -> None:
+    """Paint the logs of a table, without a widget."""
     paint_pieces(painter, logs_pieces(table, grid_for(table, room)), style, NoCache())
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 
-from raftviz.core.sim.details import Details
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.viewpoint import PREVIOUS
 from raftviz.raft.log import Entry, Log
@@ -39,9 +38,7 @@ def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
     return next((text for text in texts if text_width(text, size) - 2 <= width), texts[-1])
 
 
-def body_pieces(
-    body: RowBody, marks: TileMarks, shape: RowShape, details: Details
-) -> Iterator[Piece]:
+def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Piece]:
     """Yield the entries of a row."""
     log = body.log
     if "log" in body.unknown:
@@ -49,7 +46,7 @@ def body_pieces(
         yield Piece(TextLook("log unknown", shape.small, align=-1), box)
         return
     if log.snapshot_index:
-        yield _snapshot(body, shape, details)
+        yield _snapshot(body, shape, marks)
     for column in shape.columns:
         index, box = column.first, shape.tile(column)
         if column.last < body.first:
@@ -57,7 +54,7 @@ def body_pieces(
         if column.is_fold:
             yield from _fold(body, shape, column)
         elif log.snapshot_index < index <= log.last_index:
-            entry, has_term = log[index], "terms" in details
+            entry, has_term = log[index], marks.has_terms
             if not entry.term and entry.command is UNKNOWN_COMMAND:
                 yield Piece(BlockLook(("?",), shape.size), box, entry)
                 continue
@@ -71,7 +68,7 @@ def body_pieces(
                 is_no_op=has_text and entry.content is None,
                 commit=commitment(index, body.known),
                 is_in_memory=index > body.durable,
-                serial=serial_text(entry, body.naming, is_numbered="sessions" in details),
+                serial=serial_text(entry, body.naming, is_numbered=marks.has_serials),
                 is_skipped=index in body.skipped,
                 is_configuration=entry.configuration is not None,
                 is_harmed=index in marks.harmed,
@@ -91,11 +88,11 @@ def commitment(index: int, known: int | None) -> Commitment:
 
 
 def beside_tiles(
-    row: LogRow, deleted: tuple[Entry, ...], grid: LogGrid, details: Details
+    row: LogRow, deleted: tuple[Entry, ...], grid: LogGrid, marks: TileMarks
 ) -> Iterator[Piece]:
     """Yield the deleted entries, the signs of indexes, and the two lines of a card."""
     size, lines, first, second = grid.shape.small, grid.places.lines, grid.facts, grid.note
-    struck = [*_deleted(deleted, row.body, grid, details)]
+    struck = [*_deleted(deleted, row.body, grid, marks)]
     yield from struck
     yield from (_pointer(name, index, grid) for name, index in row.pointers)
     taken = [piece.box for piece in struck if piece.box.y]
@@ -111,7 +108,7 @@ def beside_tiles(
     if facts and (lines > 1 or not row.note):
         if lines > 1 and not row.note:
             first = first._replace(h=2 * first.h)
-        line = FactsLook(facts, size, not lines, "text" if grid.room.is_slide else "muted")
+        line = FactsLook(facts, size, not lines, grid.room.facts_ink)
         yield Piece(line, widest_span(first, taken))
     elif lines > 1 and not taken and row.note:  # A long note can use both lines.
         is_long = 0.9 * text_width(" · ".join(row.note.lines), size) > second.w
@@ -133,13 +130,13 @@ def widest_span(line: Box, taken: Iterable[Box]) -> Box:
 
 
 def _deleted(
-    entries: tuple[Entry, ...], body: RowBody, grid: LogGrid, details: Details
+    entries: tuple[Entry, ...], body: RowBody, grid: LogGrid, marks: TileMarks
 ) -> Iterator[Piece]:
     sizes, shown = (grid.shape.size, grid.shape.small), {*grid.indexes}
     for entry in entries:
         is_gone = entry.index in shown and body.log.slice(entry.index, entry.index) != (entry,)
         if is_gone and (box := deleted_box(entry.index, body.log, grid)):
-            has_term, is_no_op = "terms" in details, entry.content is None
+            has_term, is_no_op = marks.has_terms, entry.content is None
             text = tile_text(entry)
             # In the gap, the command matters more than the term, which the outline shows.
             if (
@@ -171,7 +168,7 @@ def deleted_box(index: int, log: Log, grid: LogGrid) -> Box | None:
     return box if index > log.last_index else box._replace(y=grid.facts.y, h=grid.facts.h)
 
 
-def _snapshot(body: RowBody, shape: RowShape, details: Details) -> Piece:
+def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
     index, size = body.log.snapshot_index, shape.small
     column = shape.column_of(index)
     assert column is not None  # the columns cover all indexes
@@ -183,7 +180,7 @@ def _snapshot(body: RowBody, shape: RowShape, details: Details) -> Piece:
         return Piece(BlockLook((f"unknown to #{index}", "unknown", "?"), size), box)
     term, last = body.log.snapshot_term, f"#{index}"
     titles: tuple[str, ...] = f"snapshot {last}", "snapshot", f"to {last}", last
-    if "terms" in details:
+    if marks.has_terms:
         last += f", {short_terms(f't{term}')}"
     titles = f"snapshot to {last}", f"snapshot {last}", *titles
     return Piece(BlockLook(titles, size, term, body.state), box)
@@ -212,7 +209,7 @@ def _pointer(name: str, index: int, grid: LogGrid) -> Piece:
         x = shape.end_of(index)
     elif column := shape.column_of(index):
         x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
-        if grid.room.is_slide and not column.is_fold:  # The command reaches the lower edge.
+        if grid.room.fits_contents and not column.is_fold:  # The command reaches the lower edge.
             x = column.x + 2 * half
     else:
         x = shape.right + half + 2 if index else shape.left

@@ -88,13 +88,13 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
             ahead = fullest if fullest and 1 < row.machine.count < fullest.count else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
         head = ScenePart(tuple, (tuple(frame),))
-        body = ScenePart(body_pieces, (row.body, marks[at], shape, table.details))
+        body = ScenePart(body_pieces, (row.body, marks[at], shape))
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
         if row.note or row.pointers or row.facts or row.machine_facts or row.incoming or deleted:
-            side = ScenePart(beside_tiles, (row, deleted, grid, table.details))
+            side = ScenePart(beside_tiles, (row, deleted, grid, marks[at]))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
     room = grid.room
-    symbols = key_symbols(table, has_ring=room.has_ring, is_slide=room.is_slide)
+    symbols = key_symbols(table, has_ring=room.has_ring, of_cards=room.has_key_of_cards)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
 
@@ -117,22 +117,22 @@ def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
     return sorted(pieces, key=lambda piece: type(piece.look) is PointerLook)
 
 
-def key_symbols(table: LogsTable, *, is_slide: bool, has_ring: bool = True) -> _KeyGroups:
+def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _KeyGroups:
     """Return the groups of symbols that the key explains, the most important first."""
     names = {name for row in table.rows for name, _ in row.pointers}
     groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
     known = [row.body.known for row in table.rows if row.body.log.last_index]
-    is_mixed = is_slide and None in known and len({*known}) > 1
+    is_mixed = of_cards and None in known and len({*known}) > 1
     if known and None not in known:
         groups.append((_KNOWN, _OPEN))
     elif is_mixed:
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    has_heartbeats = has_ring and not is_slide
-    if has_heartbeats and table.has_commands and "roles" in table.details and not table.you:
+    has_heartbeats = has_ring and not of_cards
+    if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
-    words = _KEY_WORDS_WITH_BRACKET if "commits" in table.details else _KEY_WORDS
+    words = _KEY_WORDS_WITH_BRACKET if table.has_commits else _KEY_WORDS
     if is_mixed:
         words = {**words, _HIDDEN: ("not shown",)}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])

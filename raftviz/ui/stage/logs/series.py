@@ -8,8 +8,6 @@ from msgspec.structs import replace
 from PySide6.QtCore import QRectF, QSizeF
 from PySide6.QtGui import QPainter
 
-from raftviz.core.explain.receipts import receipts_at
-from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
@@ -18,8 +16,7 @@ from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.model.cards.table import LogsTable, extent_of, logs_table
-from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.cards.table import LogsTable, extent_of
 
 _MARGIN = 3
 """The room for the outlines of the outermost pieces."""
@@ -29,9 +26,14 @@ class LogsSeries:
     """Pictures of the rows, such as two endings or the moves of a story. Each has the size ``room`` at most."""
 
     def __init__(
-        self, tables: Sequence[LogsTable], room: QSizeF, style: Style, *, is_slide: bool = False
+        self,
+        tables: Sequence[LogsTable],
+        room: QSizeF,
+        style: Style,
+        *,
+        fits_contents: bool = False,
     ) -> None:
-        """Arrange the pictures. On a slide, the cards get the shape in which their text is largest."""
+        """Arrange the pictures. With ``fits_contents``, the cards get the shape in which their text is largest."""
         whole = attrs.evolve(
             tables[0],
             rows=max((table.rows for table in tables), key=len),
@@ -43,9 +45,9 @@ class LogsSeries:
         self._style, self._has_entries = style, whole.last_index > 0
         has_notes = any(row.note or row.facts for table in tables for row in table.rows)
         area = logs_room(room.width(), room.height(), style)._replace(
-            has_notes=has_notes, is_lesson=True
+            has_notes=has_notes, prefers_entries=True, has_narrow_ends=True
         )
-        if is_slide:
+        if fits_contents:
             needs = cards_outline(tables).needs._replace(has_key=False)
             # The receipt of a fast read has no column, so it needs room after the logs.
             reads = [it.labels[0] for it in whole.harm.receipts if it.entry is None]
@@ -86,17 +88,3 @@ class LogsSeries:
         painter.translate(-self._bounds.center())
         paint_pieces(painter, self.pictures[at], self._style, NoCache())
         painter.restore()
-
-
-def still_table(run: HistoryCursor) -> LogsTable:
-    """Return the rows and all receipts. Only the harm has notes, and only its servers have red entries."""
-    table = logs_table(stage_state(run.moment, run.violations))
-    rows = (
-        row if row.note and row.note.harm_lines else replace(row, note=None) for row in table.rows
-    )
-    table = attrs.evolve(table, rows=tuple(rows), receipts=tuple(receipts_at(run.moment)))
-    if not run.violations:
-        return table
-    named = run.violations[0].servers
-    tiles = frozenset((server, index) for server, index in table.harm.tiles if server in named)
-    return attrs.evolve(table, harm=attrs.evolve(table.harm, tiles=tiles))

@@ -10,24 +10,26 @@ from raftviz.ui.stage.model.cards.table import LogsTable
 class TileMarks(msgspec.Struct, frozen=True, gc=False):
     """The indexes at which a row has red tiles, and red ``gaps`` at which an entry is missing.
 
-    The tiles of a figure have no commands, as in the paper.
+    The other fields say which texts the tiles have.
     """
 
     harmed: tuple[int, ...] = ()
     gaps: tuple[int, ...] = ()
     has_commands: bool = True
+    has_terms: bool = True
+    has_serials: bool = False
 
 
 def tile_marks(table: LogsTable) -> list[TileMarks]:
     """Return the marks of each row."""
-    harm = table.harm
+    harm, texts = table.harm, (table.has_commands, table.has_terms, table.has_serials)
     if not (harm.tiles or harm.gaps):
-        return [TileMarks((), (), table.has_commands)] * len(table.rows)
+        return [TileMarks((), (), *texts)] * len(table.rows)
     return [
         TileMarks(
             tuple(sorted([index for server, index in harm.tiles if server == row.server])),
             tuple(sorted([index for server, index in harm.gaps if server == row.server])),
-            table.has_commands,
+            *texts,
         )
         for row in table.rows
     ]

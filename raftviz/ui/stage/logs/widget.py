@@ -45,10 +45,13 @@ from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
 from raftviz.ui.stage.logs.outline import CardsOutline
 from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
-from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
+from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
+from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
+from raftviz.ui.stage.model.cards.candidacies import with_candidacies
+from raftviz.ui.stage.model.cards.figures import with_all_servers
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 
@@ -128,8 +131,10 @@ class LogsView(PaintedArea):
 
     def _read(self, frame: StageFrame) -> None:
         self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
-        if self.outline and (self.table.you or not self._picked):
-            self.table = self.outline.shown(self.table, frame.state)
+        if self.outline and self.table.you:
+            self.table = with_all_servers(self.table, frame.state)
+        elif self.outline and not self._picked:
+            self.table = self.outline.shown(self.table)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
             self.table = with_candidacies(
@@ -305,13 +310,17 @@ class LogsView(PaintedArea):
         across, size = self.horizontalScrollBar(), self.viewport().size()
         bar = min(across.sizeHint().height(), across.maximumHeight())
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
-        room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
-        if state and state.is_whiteboard and has_buttons and self._offers is MoveOffers:
-            is_wanted = self._step_needs_mishaps or not self.is_in_lesson
-            room = room._replace(offers_mishaps=is_wanted and self._slide_zoom is None)
+        room = room._replace(has_buttons=has_buttons)
+        if self.is_in_lesson:
+            room = lesson_room(room)
         if self._slide_zoom is not None:
-            zoomed = round(room.size * self._slide_zoom)
-            room = room._replace(size=zoomed, is_slide=True)
+            return slide_room(room._replace(size=round(room.size * self._slide_zoom)))
+        if not (state and state.is_whiteboard and has_buttons and self._offers is MoveOffers):
+            return room
+        if not self.is_in_lesson:
+            return room._replace(mishaps_link=mishaps_link(room))
+        if self._step_needs_mishaps:  # The text of a step can name the link.
+            return room._replace(mishaps_link=LOSE_OR_HOLD, most_links=0)
         return room
 
     def _fit(self) -> None:

@@ -17,8 +17,10 @@ from raftviz.ui.stage.logs.marks import user_marks
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces
+from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.model.cards.table import LogsTable, figure_table
+from raftviz.ui.stage.model.cards.figures import figure_table
+from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.share.slide_text_column import TextColumn
 
@@ -72,7 +74,7 @@ def paint_figure(
 
 
 def _room(width: float, height: float) -> LogsRoom:
-    return LogsRoom(width, height, has_ring=False, is_slide=True)
+    return slide_room(LogsRoom(width, height, has_ring=False))
 
 
 def _paint_at(painter: QPainter, corner: QPointF, pieces: list[Piece], theme: Theme) -> None:

@@ -192,7 +192,7 @@ class LogTracks:
         old, tracks, self._logs[server] = self._logs[server], self._cells[server], log
         assert self._grid is not None
         same = log.last_common_index(old) if log.snapshot_index >= old.snapshot_index else 0
-        has_terms = self._table is not None and "terms" in self._table.details
+        has_terms = self._table is not None and self._table.has_terms
         for entry in log.slice(max(same + 1, self._first), log.last_index):
             high = self._grid.shape.high
             kinds = ("open", "known") if is_told else ("hidden", "hidden")
@@ -238,7 +238,7 @@ class LogTracks:
 
     def _about(self, entry: Entry, state: str) -> str:
         words = entry_words(entry, self._stretch.history.naming_in(self._stretch.branch))
-        has_terms = self._table is not None and "terms" in self._table.details
+        has_terms = self._table is not None and self._table.has_terms
         return str(words if has_terms else words.without("terms")) + state
 
     def _symbol(self, look: Look, wide: float, high: float, about: str = "") -> int:
@@ -255,7 +255,7 @@ class LogTracks:
 def _survives_event(table: LogsTable, state: StageState) -> bool:
     """Return whether the last event changed only timers and messages, and the table before it shows neither."""
     moment = state.moment
-    if table.election or table.you or state.is_whiteboard or moment.history.is_recording:
+    if table.tells_election or table.you or state.is_whiteboard or moment.history.is_recording:
         return False
     return moment.last is not None and moment.last.keeps_server
 

@@ -16,6 +16,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_for
 from raftviz.ui.stage.logs.marks import answer_marks, user_marks
 from raftviz.ui.stage.logs.pieces import Piece
+from raftviz.ui.stage.logs.rooms import lesson_room
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
@@ -116,7 +117,7 @@ class StagePictures:
     def ending(self, table: LogsTable, reach: int) -> dict[str, object]:
         """Return a picture for half of the stage, with columns up to the index ``reach``."""
         area = Box(0, 0, _ENDING_WIDTH, _HEADINGS_PX + _ROW_PX * len(table.rows))
-        room = LogsRoom(area.w, area.h, has_ring=False, is_lesson=True)
+        room = lesson_room(LogsRoom(area.w, area.h, has_ring=False))
         pieces = logs_pieces(table, grid_for(table, room, reach))
         spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
         return {"size": area[2:], "spots": spots}
@@ -148,7 +149,7 @@ def _layout(
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
     tried = []
     for areas in _layouts(table):
-        room = LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX, least_head=_HEAD, is_lesson=True)
+        room = lesson_room(LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX, least_head=_HEAD))
         grid = grid_for(table, room, reach)
         tried.append((areas, grid))
         columns = (grid.shape.column_of(entry.index) for entry in entries)

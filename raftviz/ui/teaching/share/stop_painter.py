@@ -21,6 +21,8 @@ from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.painter import paint_logs
+from raftviz.ui.stage.logs.rooms import slide_room
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
@@ -131,9 +133,9 @@ def _paint_ring(
 def _paint_rows(
     painter: QPainter, area: QRectF, frame: StageFrame, theme: Theme, *, has_ring: bool
 ) -> None:
-    room = LogsRoom(area.width(), area.height(), _TEXT_PX, has_ring=has_ring, is_slide=True)
+    room = slide_room(LogsRoom(area.width(), area.height(), _TEXT_PX, has_ring=has_ring))
     with _enlarged(painter, area.topLeft(), 1):
-        paint_logs(painter, frame, room, Style.of(theme, QFont()))
+        paint_logs(painter, logs_table(frame.state, frame.subject), room, Style.of(theme, QFont()))
 
 
 def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:

@@ -7,7 +7,7 @@ from raftviz.core.explain.harm import Harm
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
 from raftviz.tools.consequences.consequence import Kind
-from raftviz.ui.stage.logs.series import still_table
+from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import machine_view
 from raftviz.ui.stage.model.cards.table import LogsTable

@@ -37,7 +37,7 @@ class EndingPicture(QWidget):
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
         area, style = QRectF(self.rect()), Style.of(self._stage.theme, self._stage.logs.font())
-        series = LogsSeries(self._tables, area.size(), style, is_slide=self._is_slide)
+        series = LogsSeries(self._tables, area.size(), style, fits_contents=self._is_slide)
         with QPainter(self) as painter:
             series.paint(painter, area, self._side)
 

@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs import pieces as looks
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.rooms import lesson_room
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import IncomingSnapshot, MachineView, ValueChip
@@ -77,7 +78,7 @@ def test_an_unused_line_takes_no_height(has_facts):
 
 
 @pytest.mark.parametrize("is_topic", [False, True])
-@pytest.mark.parametrize(("servers", "room"), [(9, ROOM), (5, ROOM._replace(is_lesson=True))])
+@pytest.mark.parametrize(("servers", "room"), [(9, ROOM), (5, lesson_room(ROOM))])
 def test_without_room_the_state_machine_stays_only_as_the_topic(servers, room, is_topic):
     table = attrs.evolve(table_with(servers, 9), is_machine_topic=is_topic)
     assert bool(grid_for(table, room).machine) is is_topic

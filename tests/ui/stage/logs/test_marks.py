@@ -28,9 +28,10 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words
+from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
-from raftviz.ui.stage.model.cards.table import figure_table, logs_table
+from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.cards.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board

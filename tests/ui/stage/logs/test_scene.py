@@ -24,8 +24,10 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
 from raftviz.ui.stage.logs.pieces import BracketLook, FactsLook, NoteLook, OutlineLook, PointerLook
+from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board
@@ -47,7 +49,7 @@ ROOMS = (
     LogsRoom(890, 760, has_buttons=True),
     LogsRoom(500, 520, 18, 18),
     LogsRoom(330, 260, 18),
-    LogsRoom(1000, 520, has_ring=False, is_slide=True),
+    slide_room(LogsRoom(1000, 520, has_ring=False)),
 )
 
 
@@ -88,7 +90,7 @@ def check_picture(moment, table, room):
         host = moment.state.hosts[table.rows[grid.row_at(tile.box.at(0, 0.5)[1])].server]
         knows = host.is_up and tile.entry.index <= host.server.commit_index
         assert tile.entry == shown_log(host)[tile.entry.index]
-        assert (tile.look.commit == "known") == (knows and "commits" in table.details)
+        assert (tile.look.commit == "known") == (knows and table.has_commits)
 
 
 @pytest.mark.slow
@@ -189,7 +191,7 @@ def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
     grid = grid_for(table, ROOM)
     shape = replace(grid.shape, columns=(grid.shape.columns[0]._replace(w=40),))
     grid = replace(grid, shape=shape)
-    tile, *_ = beside_tiles(table.rows[1], (log[1],), grid, table.details)
+    tile, *_ = beside_tiles(table.rows[1], (log[1],), grid, TileMarks())
     assert (tile.look.text, tile.look.has_term) == ("Dan", False)
 
 

@@ -24,9 +24,11 @@ from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffers, with_buttons
 from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
-from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
+from raftviz.ui.stage.logs.position_marks import fate_pieces
+from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words
+from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.move_campaign import random_session
@@ -339,7 +341,7 @@ def test_another_held_message_does_not_keep_a_server_from_being_asked(moves):
 
 def test_short_commands_leave_room_for_a_long_one():
     session = board(f"{COMMITTED}; request pay=1; request c=1; request d=1; request e=1")
-    grid = offers_of(session, LogsRoom(836, 600, 18, 18, is_slide=True)).grid
+    grid = offers_of(session, slide_room(LogsRoom(836, 600, 18, 18))).grid
     assert grid.cell(2, 0).w >= text_width("pay=1", grid.shape.small)
 
 

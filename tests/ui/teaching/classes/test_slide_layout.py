@@ -88,7 +88,7 @@ def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path
     assert window.caption.isVisible()
     assert window.caption.font().pointSizeF() == pytest.approx(size)
     assert window.panels["lessons"].view.buttons.isVisible()
-    assert not window.stage.logs.grid.room.is_slide
+    assert not window.stage.logs.grid.room.fits_contents
 
 
 def test_a_number_stays_in_the_line_of_its_word(person: Person, tmp_path: Path):

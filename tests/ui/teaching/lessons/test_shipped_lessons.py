@@ -122,6 +122,6 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     table = table_at(moment, selected=2)
     assert not any(server.face.lines for server in ring.servers)
     assert not any("term" in token.face.words for token in ring.tokens)
-    assert "terms" not in table.details
+    assert not table.has_terms
     assert not any(row.pointers for row in table.rows)
     assert table.focus.check is None

@@ -62,6 +62,6 @@ def test_a_hall_sees_the_voters_only_if_they_differ(voters, has_facts):
 @pytest.mark.usefixtures("qapp")
 def test_short_logs_get_low_cards_so_that_a_hall_sees_larger_text():
     tables = hall_tables(*harm_tables(board(COMMITTED, "5"), board(COMMITTED, "5")))
-    pair = LogsSeries(tables, QSizeF(600, 360), Style.of(LIGHT, QFont()), is_slide=True)
+    pair = LogsSeries(tables, QSizeF(600, 360), Style.of(LIGHT, QFont()), fits_contents=True)
     tile = next(piece for piece in pair.pictures[0] if piece.entry)
     assert tile.box.h < 2 * tile.look.sizes[0]

@@ -108,7 +108,7 @@ class MoveOffers:
             self._election = election_at(state.moment, selected, host.server.current_term)
         self._plus = CapsuleLook(("+",), "slot", round(1.7 * self._size))
         self._rests = not state.is_whiteboard or rests(state.moment)
-        is_watched = state.moment.staging.hides_moves or grid.room.is_slide
+        is_watched = state.moment.staging.hides_moves or grid.room.has_bar
         rows = () if is_watched else grid.places.visible
         self.all = [offer for at in rows for offer in self._of_row(at)]
         if rows and adds_servers:

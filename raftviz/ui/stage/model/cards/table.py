@@ -139,6 +139,12 @@ class LogsTable:
     """Whether the run has another state machine than the usual map, which may thus be its topic."""
     has_sessions: bool = False
     has_commands: bool = True
+    has_terms: bool = True
+    has_serials: bool = False
+    """Whether the tiles show the serial numbers of their commands."""
+    has_commits: bool = True
+    has_roles: bool = True
+    tells_election: bool = attrs.field(default=False, eq=False)
     receipts: tuple[Receipt, ...] = ()
     election: ShownElection | None = attrs.field(default=None, eq=False)
     selected_check: ConsistencyCheck | None = None
@@ -268,7 +274,7 @@ def logs_table(
     focus = focus_of(moment, subject)
     if focus.check and not shows_check(state, focus.check):
         focus = replace(focus, check=None)
-    election = _election(state, subject)
+    election = election_of(state, subject)
     pointers = _pointers(state, leaders, selected, request)
     # On a slide, another line would change the size of all texts.
     is_chosen = request is not None or isinstance(selected, PickedServer)
@@ -288,6 +294,11 @@ def logs_table(
         focus,
         details,
         state.harm,
+        has_terms="terms" in details,
+        has_serials="sessions" in details,
+        has_commits=has_commits,
+        has_roles="roles" in details,
+        tells_election=election is not None,
         machine_title=title,
         is_machine_topic=bool(title) and is_machine_topic(state),
         has_chosen_machine=moment.history.settings.options.machine != "map",
@@ -312,24 +323,6 @@ def _shows_receipts(state: StageState) -> bool:
         return state.is_whiteboard and "commits" in state.details
     is_short = state.is_whiteboard or moment.committed.last_index <= _MOST_TICKETS
     return is_short and ("commits" in state.details or moment.secrecy.hides_terms)
-
-
-def figure_table(state: StageState, labels: Sequence[str] = ()) -> LogsTable:
-    """Return only servers and the terms of their entries, as in the paper. ``labels`` follow the names."""
-    table, named = logs_table(state), dict(enumerate(labels))
-    rows = (
-        LogRow(row.server, replace(row.head, label=named.get(at, "")), row.body)
-        for at, row in enumerate(table.rows)
-    )
-    return LogsTable(
-        tuple(rows),
-        table.extent,
-        table.commit,
-        details=table.details | {"terms"},
-        harm=attrs.evolve(table.harm, receipts=()),
-        has_commands=False,
-        faults=table.faults,
-    )
 
 
 def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
@@ -368,7 +361,17 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
-    return LogsTable(tuple(rows), extent, details=details, you=you, has_facts=uses_facts(state))
+    return LogsTable(
+        tuple(rows),
+        extent,
+        details=details,
+        you=you,
+        has_terms="terms" in details,
+        has_serials="sessions" in details,
+        has_commits="commits" in details,
+        has_roles="roles" in details,
+        has_facts=uses_facts(state),
+    )
 
 
 def _body(state: StageState, host: Host, known: int | None) -> RowBody:
@@ -422,9 +425,10 @@ def durable_index(host: Host) -> int:
     return max(log.last_common_index(stored), stored.snapshot_index)
 
 
-def _election(state: StageState, subject: SentenceSubject) -> ShownElection | None:
+def election_of(state: StageState, subject: SentenceSubject) -> ShownElection | None:
+    """Return the election whose votes the cards tell, or None."""
     moment = state.moment
-    if "votes" not in state.details:
+    if "votes" not in state.details or moment.secrecy.viewpoint:
         return None
     if state.is_whiteboard:
         return shown_election(moment) if last_move(moment) else None

@@ -29,7 +29,7 @@ from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.stage.caption.widget import Caption
-from raftviz.ui.stage.model.cards.table import figure_table
+from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.slide_outline import SlideOutline
 from raftviz.ui.stage.widget import Stage

@@ -16,6 +16,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
+from raftviz.ui.stage.logs.rooms import lesson_room
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.screen_reader_text import summary
 
@@ -58,7 +59,7 @@ def _image(moment: Moment, ratio: float) -> QImage:
     image.fill(LIGHT.surface)
     subject = argument_subject(moment_headline(moment, ()).argument, moment)
     with QPainter(image) as painter:
-        paint_stage(painter, still_frame(moment, (), subject), areas, LIGHT, is_lesson=True)
+        paint_stage(painter, still_frame(moment, (), subject), areas, LIGHT, measures=lesson_room)
     return image
 
 

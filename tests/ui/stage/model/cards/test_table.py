@@ -226,7 +226,7 @@ def test_an_open_question_hides_counts_and_reasons():
     for moment in moments(repair()):
         table = table_at(attrs.evolve(moment, secrecy=OPEN_QUESTION))
         assert not table.tallies
-        assert not table.election
+        assert not table.tells_election
 
 
 def test_a_hidden_bug_hides_counts_and_checks():
