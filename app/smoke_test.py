@@ -199,7 +199,7 @@ def _check_futures(app: UnpackedApp) -> None:
 
 
 def _check_stories(app: UnpackedApp) -> None:
-    """The app contains the ready stories, and runs one with two settings."""
+    """The app contains the ready studies, and runs one with two settings."""
     runs = json.loads(
         app.run("experiment", "sweep", "pipelining", "--set", "pipeline=1,8", "--json")
     )

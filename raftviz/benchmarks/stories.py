@@ -11,27 +11,27 @@ from raftviz.benchmarks.workload import Figures, seconds
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.scenario.syntax_tree import Scenario
 from raftviz.system.garbage_collection import relax_gc
-from raftviz.tools.experiments.stories import SliderStory, shipped_stories, typical_story
+from raftviz.tools.experiments.studies import SliderStudy, shipped_studies, typical_study
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application
-from raftviz.ui.tools.experiments.story_page import StorySheet
+from raftviz.ui.tools.experiments.study_page import StudySheet
 
 _SIZE = 1320, 600
-"""The size of a story in a window of 1366 × 768 pixels."""
+"""The size of a study in a window of 1366 × 768 pixels."""
 
 _FRAME_MS = 1_000 / 60
 
 
 def measure(moves: int = 32) -> Figures:
-    """Measure each ready story. The baseline is its simulation alone."""
+    """Measure each ready study. The baseline is its simulation alone."""
     application(screen=False)
     relax_gc()
-    return {name: measure_story(typical_story(name), moves) for name in shipped_stories()}
+    return {name: measure_study(typical_study(name), moves) for name in shipped_studies()}
 
 
-def measure_story(story: SliderStory, moves: int) -> Figures:
+def measure_study(study: SliderStudy, moves: int) -> Figures:
     """Move the first slider through its positions, and return processor times in ms."""
-    sheet = StorySheet(story)
+    sheet = StudySheet(study)
     sheet.view.set_theme(LIGHT)
     sheet.resize(*_SIZE)
     sheet.show()
@@ -66,7 +66,7 @@ def _simulate(scenario: Scenario) -> None:
 
 
 def lines(figures: Figures) -> Iterator[str]:
-    """Return a line of text for each story."""
+    """Return a line of text for each study."""
     for name, times in figures.items():
         yield (
             "story {name}: redrawn in {redraw_ms:.1f} ms (median), {slowest_ms:.1f} ms at most; its simulation "

@@ -22,8 +22,8 @@ from raftviz.tools.experiments import failover, failover_trial
 
 if TYPE_CHECKING:
     from raftviz.tools.experiments.sliders import Slider
-    from raftviz.tools.experiments.stories import SliderStory
-    from raftviz.tools.experiments.sweep import StoryResult
+    from raftviz.tools.experiments.studies import SliderStudy
+    from raftviz.tools.experiments.sweep import StudyResult
 
 _SWEEP_EVENTS = 200_000
 """The number of events after which a run of a sweep stops."""
@@ -214,36 +214,36 @@ def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> 
     from raftviz.core.scenario.tokens import TokenStream, tokenize  # noqa: PLC0415 - slow to import
     from raftviz.tools.experiments import sliders, sweep  # noqa: PLC0415 - slow to import
 
-    story = _read_story(run)
-    if len(settings) > 1 or not (settings or story.sliders):
+    study = _read_study(run)
+    if len(settings) > 1 or not (settings or study.sliders):
         exit_with_error("choose one setting and its values, such as --set pipeline=1,2,4,8")
     if settings:
-        text, cluster = settings[0], story.scenario.settings
-        servers = len(sliders.server_starts(story.scenario))
+        text, cluster = settings[0], study.scenario.settings
+        servers = len(sliders.server_starts(study.scenario))
         try:
             line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers)
             slider = sliders.read_slider(line, cluster, is_list=True)
         except ScriptError as error:
             exit_with_error(f"--set, column {error.column}: {error.message}")
     else:
-        slider = story.sliders[0]
-    results = [*map(_sweep_result, slider.values, sweep.sweep(story, slider, _SWEEP_EVENTS))]
+        slider = study.sliders[0]
+    results = [*map(_sweep_result, slider.values, sweep.sweep(study, slider, _SWEEP_EVENTS))]
     if json_wanted:
         print_json(results)
     else:
-        click.echo("\n".join(_sweep_lines(_heading(story, slider), slider.setting, results)))
+        click.echo("\n".join(_sweep_lines(_heading(study, slider), slider.setting, results)))
         if slider.setting != "seed":
-            seed = sweep.scenario_at(story, story.start).settings.seed
+            seed = sweep.scenario_at(study, study.start).settings.seed
             click.echo(ONE_SEED.format(seed), err=True)
     if slider.default_step:
         click.echo(_step_note(slider, sliders.MOST_POSITIONS), err=True)
 
 
-def _heading(story: "SliderStory", slider: "Slider") -> str:
+def _heading(study: "SliderStudy", slider: "Slider") -> str:
     """Return the name of the setting. If a slider changes it for one server, also say whose it is."""
     if slider.server:
         return f"{slider.setting} of {standard_name(slider.server)}"
-    if any(other.server and other.setting == slider.setting for other in story.sliders):
+    if any(other.server and other.setting == slider.setting for other in study.sliders):
         return f"{slider.setting} of all servers"
     return slider.setting
 
@@ -262,12 +262,12 @@ def _step_note(slider: "Slider", most: int) -> str:
     return f'{note} {advice} --set "{slider.setting}={first}..{last} by {step}{server}".'
 
 
-def _read_story(name: str) -> "SliderStory":
+def _read_study(name: str) -> "SliderStudy":
     from raftviz.cli.run_source import RunSource  # noqa: PLC0415 - slow to import
-    from raftviz.tools.experiments import stories  # noqa: PLC0415 - slow to import
+    from raftviz.tools.experiments import studies  # noqa: PLC0415 - slow to import
 
-    if not path_exists(name) and name in stories.shipped_stories():
-        return stories.shipped_story(name)
+    if not path_exists(name) and name in studies.shipped_studies():
+        return studies.shipped_study(name)
     source = RunSource.of([name])
     text = source.scenario_text()
     if text is None:
@@ -275,15 +275,15 @@ def _read_story(name: str) -> "SliderStory":
             f"{name} is {source.kind.about}, but a sweep needs a scenario or a story"
         )
     try:
-        return stories.read_story(text)
+        return studies.read_study(text)
     except ScriptError as error:
         raise UnreadableError(f"{name}: {error}") from error
 
 
-def _sweep_result(value: str, result: "StoryResult") -> dict[str, Any]:
+def _sweep_result(value: str, result: "StudyResult") -> dict[str, Any]:
     numbers = result.numbers
     sentences = [result.headline, result.second_line.removesuffix(".")]
-    if numbers.values["leader"] is None and "leader" not in result.story.measures:
+    if numbers.values["leader"] is None and "leader" not in result.study.measures:
         sentences.append(numbers.sentence("leader"))
     return {
         "value": int(value) if value.isdecimal() else value,

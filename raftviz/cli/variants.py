@@ -45,9 +45,9 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
 def _as_json(variant: Variant) -> dict[str, Any]:
     from raftviz.core.explain.bug_text import title_of
     from raftviz.core.reference.catalogue import raft_sentence
-    from raftviz.core.reference.variant_pages import sources_of, story_of
+    from raftviz.core.reference.variant_pages import description_parts, sources_of
 
-    correct, mistake, effect = story_of(variant)
+    correct, mistake, effect = description_parts(variant)
     if condition := variant.condition:
         right, wrong, effect = CONDITION_RULES[condition.rule].raft, condition.text, ""
     else:

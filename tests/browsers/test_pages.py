@@ -17,7 +17,7 @@ from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
-from raftviz.core.explain.story import Story
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
@@ -239,10 +239,10 @@ def test_no_canvas_is_black_after_its_size_changes_during_playback(browser, even
     assert all(browser.run(script))
 
 
-def test_the_story_leads_to_the_moments_of_its_lines(browser, eventful):
+def test_the_chronicle_leads_to_the_moments_of_its_lines(browser, eventful):
     session = session_of(EVENTFUL)
     session.go_to_end()
-    lines = Story(session.milestones, session.branch).lines(session.moment)
+    lines = Chronicle(session.milestones, session.branch).lines(session.moment)
     browser.open(eventful)
     assert browser.texts(".chapters .is-term") == [line.text for line in lines if line.is_heading]
     assert browser.texts(".chapters .is-event") == [

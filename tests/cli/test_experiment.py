@@ -73,7 +73,7 @@ def test_sweep_agrees_with_the_trace_of_each_value(tmp_path: Path) -> None:
         )
 
 
-def test_sweep_of_a_story_moves_its_first_slider() -> None:
+def test_sweep_of_a_study_moves_its_first_slider() -> None:
     assert [line.split()[0] for line in sweep("pre-vote").stdout.splitlines()] == [
         "pre_vote",
         "off",

@@ -1,4 +1,4 @@
-"""Half-done lessons, homework, slides, and a teacher's lesson and story keep their meaning.
+"""Half-done lessons, homework, slides, and a teacher's lesson and study keep their meaning.
 
 The release 14078a34 has written or checked everything in ``homework-7``, and has calculated the results in the
 JSON files. Never change them. The assignment ``course`` has the lessons 1 to 18, 22, 40 and 44. Ada has finished it,
@@ -131,7 +131,7 @@ class TestFilesOfATeacher:
         result = CliRunner().invoke(main, ["lessons", "check", str(work / file)])
         assert result.exit_code == 0, result.output
 
-    def test_a_story_gives_the_same_numbers(self, work):
+    def test_a_study_gives_the_same_numbers(self, work):
         command = ["experiment", "sweep", str(work / "cut-off.story"), "--json"]
         rows = json.loads(CliRunner().invoke(main, command).stdout)
         keys = "value", "last_response_ms", "messages", "elections"

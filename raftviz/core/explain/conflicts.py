@@ -54,7 +54,7 @@ def harm_at(moment: Moment, violations: Sequence[Violation]) -> Harm:
 
 
 def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
-    """Tell a violation in the words of the story. If Raft may not be to blame, say so, too."""
+    """Tell a violation in the words of the application. If Raft may not be to blame, say so, too."""
     if isinstance(moment.branch[violation.event].event, Noted):
         return violation.account  # A recording has named this violation in its own words.
     sentence = _shown_violation(moment, [violation])[1].sentence or violation.account.items[0]

@@ -1,6 +1,6 @@
 """Work out the effects of events, such as wins, commits and overwritten entries.
 
-The story, the sentence below the stage, the result of a move and the scenes of a consequence only choose among
+The chronicle, the sentence below the stage, the result of a move and the scenes of a consequence only choose among
 these values. Their words are in ``effect_text.py``. An event can have several effects, and at most one milestone.
 """
 

@@ -19,7 +19,7 @@ class Harm:
     - ``servers``: the servers in conflict, such as two leaders of one term.
     - ``values``: the servers whose values differ or are wrong. ``key`` names the value, if it is known.
     - ``notes``: for some servers, their part in a few words, such as “lacks x=1”.
-    - ``sentence``: the harm in the words of the story, without the name of a property.
+    - ``sentence``: the harm in the words of the application, without the name of a property.
     """
 
     receipts: tuple[Receipt, ...] = ()

@@ -15,8 +15,8 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
 
 if TYPE_CHECKING:
+    from raftviz.core.explain.chronicle import ChronicleLine
     from raftviz.core.explain.pages.page import ExplanationPage, PageLink
-    from raftviz.core.explain.story import StoryLine
 
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
@@ -126,8 +126,8 @@ def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
     )
 
 
-def shown_story(lines: "list[StoryLine]", moment: Moment) -> "list[StoryLine]":
-    """If a lesson hides terms, remove them from a story. Omit the headings and the lines that need them."""
+def shown_chronicle(lines: "list[ChronicleLine]", moment: Moment) -> "list[ChronicleLine]":
+    """If a lesson hides terms, remove them from a chronicle. Omit the headings and the lines that need them."""
     if (naming := moment.naming).clients:
         lines = [attrs.evolve(line, phrase=naming.renamed(line.phrase)) for line in lines]
     if not moment.secrecy.hides_terms:

@@ -19,7 +19,7 @@ def write_offer(moment: Moment, server: int) -> Offer:
     names = "request-to", "Write", f"Write to {moment.naming.name(server)}"
     machine = moment.history.settings.options.machine
     target = _receiver(moment, server)
-    # A slide continues its story. The tasks of a lesson can rely on the key x.
+    # A slide continues its example. The tasks of a lesson can rely on the key x.
     command = partial(next_command, moment.state, machine, keeps_key=moment.staging.is_slide)
     return attrs.evolve(
         _request(moment, names, server, generate_command(machine, "x", 1, -1)),

@@ -69,7 +69,7 @@ def followed(thing: Callable[..., Any], on: tuple[str, ...]) -> Variant | None:
     return next((variant for variant in with_code if getattr(RULES, variant.rule) is thing), None)
 
 
-def story_of(variant: Variant) -> tuple[str, str, str]:
+def description_parts(variant: Variant) -> tuple[str, str, str]:
     """Return the three parts of a description: the correct behavior, the mistake and its effect.
 
     Only typical bugs have such texts. For other variants, return Raft's sentence, the title and no effect.

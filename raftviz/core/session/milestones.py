@@ -1,6 +1,6 @@
 """Decide which events matter to a learner. Such an event is a *milestone*.
 
-This one choice serves the story, the sentence below the stage and the stops of a presentation. Heartbeats,
+This one choice serves the chronicle, the sentence below the stage and the stops of a presentation. Heartbeats,
 responses that change nothing and the settings with which a lesson prepares its scene are no milestones.
 Most milestones are read from the state before and after an event, because recordings can lack reasons.
 """
@@ -191,7 +191,7 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
 
 
 def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
-    """Return what else the story tells about the event of a milestone, such as a commit."""
+    """Return what else the chronicle tells about the event of a milestone, such as a commit."""
     record = branch[milestone.number]
     before, after = record.before, record.after
     if (

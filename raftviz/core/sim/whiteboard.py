@@ -7,7 +7,7 @@ with the clock:
 
 - No timer is set. So after the last message of a move, no event is pending, and the cluster *rests*.
 - Messages travel one after another, in the order of sending, and chance decides nothing. A request that the
-  move does not let through gets no record. To the servers it is lost, but it is no part of the story.
+  move does not let through gets no record. To the servers it is lost, but it is no part of the chronicle.
 """
 
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""Join the logs of several servers to one story for each cluster, in the order of time."""
+"""Join the logs of several servers to one account for each cluster, in the order of time."""
 
 from bisect import bisect_right
 from collections import defaultdict

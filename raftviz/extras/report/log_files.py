@@ -7,6 +7,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import History
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.cluster_log import clusters_in
 from raftviz.extras.report.log_choice import LogChoice, UnknownLogsError
 from raftviz.extras.report.log_recording import QuotingEvents, recording_of
@@ -17,7 +18,6 @@ from raftviz.extras.report.reading.log_file import LogFile, align_days, note_zon
 from raftviz.extras.report.reading.log_reader import read_logs
 from raftviz.extras.report.reading.source_names import inputs_title
 from raftviz.extras.report.reading.source_search import unreadable_text
-from raftviz.extras.report.story import ClusterStory
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError
@@ -61,13 +61,13 @@ class LogOpening:
         """Read the logs in small steps and check the properties of Raft. Raises UnreadableError."""
         try:
             files = yield from self._read()
-            stories = [ClusterStory(log) for log in (yield from clusters_in(files))]
-            for story in stories:
-                yield from story.reading()
-            earlier = [LogReport(story) for story in stories[:-1]]
-            is_shown = self._has_events or len(story.log) <= MAX_SHOWN
-            events = yield from self._create_session(story, is_shown=is_shown)
-            self.report = LogReport(story, self.notes, earlier, events)
+            accounts = [ClusterAccount(log) for log in (yield from clusters_in(files))]
+            for account in accounts:
+                yield from account.reading()
+            earlier = [LogReport(account) for account in accounts[:-1]]
+            is_shown = self._has_events or len(account.log) <= MAX_SHOWN
+            events = yield from self._create_session(account, is_shown=is_shown)
+            self.report = LogReport(account, self.notes, earlier, events)
         except ScriptError as error:
             self.unknown = error if isinstance(error, UnknownLogsError) else None
             raise UnreadableError(str(error)) from error
@@ -94,7 +94,7 @@ class LogOpening:
             reading.close()
 
     def _create_session(
-        self, story: ClusterStory, *, is_shown: bool
+        self, account: ClusterAccount, *, is_shown: bool
     ) -> Generator[None, None, QuotingEvents]:
         checkers: list[Checker] = []
 
@@ -103,7 +103,7 @@ class LogOpening:
             return checkers[0]
 
         events: QuotingEvents = {}
-        recording = recording_of(story, self.title, events, has_events=is_shown)
+        recording = recording_of(account, self.title, events, has_events=is_shown)
         lines = [line.encode() for line in recording]
         size = sum(map(len, lines))
         reader = RecordingReader(lambda: lines, watch)

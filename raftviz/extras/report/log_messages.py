@@ -8,8 +8,8 @@ from collections import defaultdict, deque
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.observations import Sight
-from raftviz.extras.report.story import ClusterStory
 from raftviz.raft.messages import MESSAGE_TYPES
 
 _TYPES = {name.lower(): name for name in MESSAGE_TYPES} | {
@@ -49,7 +49,7 @@ class LogMessage(NamedTuple):
 class LogMessages:
     """The messages of a cluster. Ask for them in the order of the lines."""
 
-    def __init__(self, story: ClusterStory) -> None:
+    def __init__(self, account: ClusterAccount) -> None:
         self._arrivals: dict[MessageIdentity, deque[int]] = defaultdict(deque)
         """For each message, the times at which it arrives."""
         self._in_flight: dict[MessageIdentity, deque[int]] = defaultdict(deque)
@@ -58,7 +58,7 @@ class LogMessages:
         self._sent: set[MessageIdentity] = set()
         """The messages for which a line says that they were sent."""
         self._ids = 0
-        for sight in story.log.sights():
+        for sight in account.log.sights():
             received, sent = _routes(sight)
             if sent:
                 self._sent.add(sent)

@@ -15,12 +15,12 @@ from raftviz.core.recordings.schema import MAX_EVENTS, MAX_TIME_US, SCHEMA, VERS
 from raftviz.core.recordings.settings import encode_log_times
 from raftviz.core.sim.time_display import DAY_US, TimeDisplay
 from raftviz.core.sim.units import US_PER_MS, ms
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.conclusions.proofs import Contradiction
 from raftviz.extras.report.log_messages import LogMessage, LogMessages
 from raftviz.extras.report.log_states import LogStates, StateChange
 from raftviz.extras.report.observations import Sight
 from raftviz.extras.report.reading.log_file import quoted_lines
-from raftviz.extras.report.story import ClusterStory
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
@@ -51,58 +51,58 @@ def line_place(file: str, line: int) -> str:
 
 
 def recording_of(
-    story: ClusterStory, title: str, quoting: QuotingEvents, *, has_events: bool = True
+    account: ClusterAccount, title: str, quoting: QuotingEvents, *, has_events: bool = True
 ) -> Iterator[str]:
     """Yield the lines of a recording, and fill ``quoting``. Raises ScriptError if there are too many events."""
-    times = _times_of(story)
+    times = _times_of(account)
     header = {
         "schema": SCHEMA,
         "version": VERSION,
         "title": title,
-        "servers": list(story.log.servers) or [_UNKNOWN_SERVER],
+        "servers": list(account.log.servers) or [_UNKNOWN_SERVER],
         "logs": encode_log_times(times),
     }
     yield json.dumps(header, ensure_ascii=False)
     if not has_events:
         return
-    if len(story.log) > MAX_EVENTS:
+    if len(account.log) > MAX_EVENTS:
         raise ScriptError(
-            f"these logs contain {counted(len(story.log), 'line')} about Raft, but a recording contains at "
+            f"these logs contain {counted(len(account.log), 'line')} about Raft, but a recording contains at "
             f"most {MAX_EVENTS:,}. Use only the part of the logs that matters, or read the report"
         )
-    for number, event in enumerate(_EventWriter(story).events(quoting)):
+    for number, event in enumerate(_EventWriter(account).events(quoting)):
         if not times.is_known:
             event["time_us"] = number * _UNTIMED_US
         yield json.dumps(event, ensure_ascii=False)
 
 
-def _times_of(story: ClusterStory) -> TimeDisplay:
-    kinds = {file.time_kind for file in story.log.files}
-    if "none" in kinds or story.end_us - story.zero_us > MAX_TIME_US:
+def _times_of(account: ClusterAccount) -> TimeDisplay:
+    kinds = {file.time_kind for file in account.log.files}
+    if "none" in kinds or account.end_us - account.zero_us > MAX_TIME_US:
         return TimeDisplay(is_known=False)
-    precision_us = max(US_PER_MS, story.log.precision_us)
-    if "relative" in kinds and not story.has_dates:
-        return TimeDisplay(start_us=max(0, story.zero_us), precision_us=precision_us)
-    return TimeDisplay(story.zero_us % DAY_US, precision_us=precision_us)
+    precision_us = max(US_PER_MS, account.log.precision_us)
+    if "relative" in kinds and not account.has_dates:
+        return TimeDisplay(start_us=max(0, account.zero_us), precision_us=precision_us)
+    return TimeDisplay(account.zero_us % DAY_US, precision_us=precision_us)
 
 
 class _EventWriter:
-    def __init__(self, story: ClusterStory) -> None:
-        self._story = story
-        self._messages = LogMessages(story)
+    def __init__(self, account: ClusterAccount) -> None:
+        self._account = account
+        self._messages = LogMessages(account)
 
     def _name(self, server: int) -> str:
-        return self._story.log.servers[server - 1]
+        return self._account.log.servers[server - 1]
 
     def events(self, quoting: QuotingEvents) -> Iterator[Told]:
         """Yield the events in the order of time, and add those that quote a line to ``quoting``."""
-        log, states = self._story.log, LogStates(self._story)
+        log, states = self._account.log, LogStates(self._account)
         texts = [quoted_lines(file) for file in log.files]
         proved: dict[tuple[int, int], list[Contradiction]] = defaultdict(list)
-        for finding in self._story.violations:
+        for finding in self._account.violations:
             proved[finding.second.file, finding.second.line].append(finding)
         numbers = {
-            (finding.first.file, finding.first.line): -1 for finding in self._story.violations
+            (finding.first.file, finding.first.line): -1 for finding in self._account.violations
         }
         count = 0
         for sight in log.sights():
@@ -123,7 +123,7 @@ class _EventWriter:
             yield from events
 
     def _note(self, server: int, sight: Sight, text: str) -> Told:
-        time_us = max(0, sight.time_us - self._story.zero_us)  # a first line can lack its time
+        time_us = max(0, sight.time_us - self._account.zero_us)  # a first line can lack its time
         return {"kind": "note", "part": self._name(server), "time_us": time_us, "text": text}
 
     def _violation(self, finding: Contradiction, earlier: int) -> Told:

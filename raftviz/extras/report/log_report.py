@@ -6,6 +6,7 @@ from itertools import islice
 from typing import Any
 
 from raftviz.core.sim.units import US_PER_S
+from raftviz.extras.report.account import ClusterAccount, spoken_name
 from raftviz.extras.report.conclusions.evidence import Statement
 from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.proofs import Contradiction
@@ -31,7 +32,6 @@ from raftviz.extras.report.sentences.wording import (
     moment,
     span_text,
 )
-from raftviz.extras.report.story import ClusterStory, spoken_name
 from raftviz.extras.report.times.clocks import ROUGH_CLOCK_US
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
@@ -72,40 +72,42 @@ class LogReport:
 
     def __init__(
         self,
-        story: ClusterStory,
+        account: ClusterAccount,
         notes: Sequence[FileNote | str] = (),
         earlier: "Sequence[LogReport]" = (),
         events: QuotingEvents | None = None,
     ) -> None:
         """``notes`` are about the files. ``earlier`` are the reports about the other clusters in them."""
-        self.story, self.earlier, self.events = story, earlier, events or {}
-        files = (note for file in story.log.files for note in file.notes)
-        names = [file.source.name for file in story.log.files]
-        self.notes = joined_notes([*notes, *files, *story.log.notes], names)
+        self.account, self.earlier, self.events = account, earlier, events or {}
+        files = (note for file in account.log.files for note in file.notes)
+        names = [file.source.name for file in account.log.files]
+        self.notes = joined_notes([*notes, *files, *account.log.notes], names)
         self.violations = [
-            finding for report in (self, *earlier) for finding in report.story.violations
+            finding for report in (self, *earlier) for finding in report.account.violations
         ]
         """The violations that the lines prove, in all clusters."""
-        self._words = Wording(story)
+        self._words = Wording(account)
         self._leaders = LeaderSentences(self._words)
-        self._proofs = ProofSentences(story)
+        self._proofs = ProofSentences(account)
         self._lines = LineSentences(self._words)
         self._fatal_errors = [*fatal_errors(self._words), *self._lines.fatal_errors()]
         is_eventful = (
-            story.outages or story.elections or any(event.kind in _GRAVE for event in story.events)
+            account.outages
+            or account.elections
+            or any(event.kind in _GRAVE for event in account.events)
         )
         self._leading_topics = 0 if is_eventful else _LEADING_TOPICS
         """If nothing else happened, the topics are what the logs are about."""
-        self._leading_strays = 0 if len(story.log) else _HEADLINES
+        self._leading_strays = 0 if len(account.log) else _HEADLINES
         """If no line has a known writer, the problems of unknown servers are all that the logs show."""
 
     def _violations(self) -> Iterator[Statement]:
-        yield from map(self._proofs.violation, self.story.violations)
+        yield from map(self._proofs.violation, self.account.violations)
         for other in self.earlier:
-            story = other.story
+            account = other.account
             yield from (
-                ProofSentences(story).violation(finding, story.log.title)
-                for finding in story.violations
+                ProofSentences(account).violation(finding, account.log.title)
+                for finding in account.violations
             )
 
     def suspicions(self) -> list[Statement]:
@@ -122,7 +124,7 @@ class LogReport:
 
     def headlines(self) -> list[Statement]:
         """Return the most important statements: fatal errors, violations, the final state, and long outages."""
-        ended = [outage for outage in self.story.outages if outage.end]
+        ended = [outage for outage in self.account.outages if outage.end]
         longest = sorted(ended, key=_weight, reverse=True)[:_HEADLINES]
         longest.sort(key=lambda outage: outage.first.time_us)
         return [
@@ -144,8 +146,8 @@ class LogReport:
 
     def sentences(self) -> list[Statement]:
         """Return what happened, in the order of time."""
-        found = list(self._leaders.elections(self.story.elections))
-        termless = [leadership for leadership in self.story.leaderships if not leadership.term]
+        found = list(self._leaders.elections(self.account.elections))
+        termless = [leadership for leadership in self.account.leaderships if not leadership.term]
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += self._leaders.step_downs(termless[-_MOST_SENTENCES:])
         found += self._leaders.resignations()
@@ -153,45 +155,45 @@ class LogReport:
         found += self._leaders.group_victories()
         found += history(self._words)
         found = sorted(found, key=lambda statement: statement.time_us)[-_MOST_SENTENCES:]
-        found += map(self._proofs.violation, self.story.violations)
+        found += map(self._proofs.violation, self.account.violations)
         return sorted(found, key=lambda statement: statement.time_us)
 
     def unexplained(self) -> list[Quotation]:
         """Return the lines about Raft that the report does not explain, for all clusters."""
         is_explained = bool(
             self.earlier
-            or self.story.leaderships
+            or self.account.leaderships
             or self._fatal_errors
             or any(self._lines.topics())
             or any(self._lines.strays())
             or self.problems()
             or self.sentences()
         )
-        return quotations(self.story.log.files, is_explained=is_explained)
+        return quotations(self.account.log.files, is_explained=is_explained)
 
     def summary(self) -> Sequence[str]:
         """Return sentences about the logs themselves."""
-        story, log = self.story, self.story.log
+        account, log = self.account, self.account.log
         if not len(log) and log.strays:
             return ["raftviz cannot tell the servers apart, so it lists only problems."]
         if not len(log):
             return ["The logs contain no line about Raft."]
         servers = listed([*map(spoken_name, log.distinct_servers)])
-        won = sum(election.outcome == "won" for election in story.elections)
-        elections = sum(not election.is_doubtful for election in story.elections)
+        won = sum(election.outcome == "won" for election in account.elections)
+        elections = sum(not election.is_doubtful for election in account.elections)
         found = [
             f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}."
         ]
-        if elections and not story.mixed_lines:
+        if elections and not account.mixed_lines:
             found.append(
                 f"raftviz found {counted(elections, 'election')} with a known term, {won:,} with a known winner."
             )
-        if doubtful := len(story.elections) - elections:
+        if doubtful := len(account.elections) - elections:
             found.append(
                 f"raftviz found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
             )
         found += self._leaders.unknowns()
-        if (ended := sum(outage.end is not None for outage in story.outages)) > _HEADLINES:
+        if (ended := sum(outage.end is not None for outage in account.outages)) > _HEADLINES:
             found.append(
                 f"raftviz found {ended:,} times without a leader. The longest ones are above."
             )
@@ -217,24 +219,28 @@ class LogReport:
 
     def caveats(self) -> list[str]:
         """Return what limits the report, each sentence once for all clusters."""
-        scope = self.story.log.files[0].pattern.scope
+        scope = self.account.log.files[0].pattern.scope
         notes = (note for report in (self, *self.earlier) for note in report.notes)
         about_scope = [f"For leaders and elections, raftviz reads {scope}."] * bool(scope)
         return [*dict.fromkeys([*about_scope, *notes, self.unchecked()])]
 
     def _span(self) -> str:
-        story = self.story
-        lines = story.last_lines.values()
-        if not any([line.is_timed for line in lines] or [file.alive for file in story.log.files]):
+        account = self.account
+        lines = account.last_lines.values()
+        if not any([line.is_timed for line in lines] or [file.alive for file in account.log.files]):
             return ""
-        ends = dict.fromkeys(map(self.clock, (story.start_us, story.end_us)))
+        ends = dict.fromkeys(map(self.clock, (account.start_us, account.end_us)))
         times = " to ".join(ends)
-        if story.has_dates and story.log.files[0].time_kind == "date" and not self._words.has_years:
-            times = f"{moment(story.start_us):%Y-%m-%d}, {times}"
+        if (
+            account.has_dates
+            and account.log.files[0].time_kind == "date"
+            and not self._words.has_years
+        ):
+            times = f"{moment(account.start_us):%Y-%m-%d}, {times}"
         times += " UTC" if self._words.is_utc else ""
-        if len(ends) == 1 and story.log.precision_us < US_PER_S:
+        if len(ends) == 1 and account.log.precision_us < US_PER_S:
             return f". Their recognized lines have only one time ({times})"
-        span_us, precision_us = story.end_us - story.start_us, story.log.precision_us
+        span_us, precision_us = account.end_us - account.start_us, account.log.precision_us
         span = span_text(span_us)
         if precision_us >= US_PER_S:
             most = span_text(precision_us * (2 if span_us else 1))
@@ -245,10 +251,10 @@ class LogReport:
         """Return a sentence about the properties of Raft that the logs do not show."""
         if self._proofs.is_free_text:
             return WRITE_A_PATTERN
-        if self.story.mixed_lines:
+        if self.account.mixed_lines:
             return "raftviz can check Raft only in the lines of one group and one run."
         elections = (
-            election for report in (self, *self.earlier) for election in report.story.elections
+            election for report in (self, *self.earlier) for election in report.account.elections
         )
         if not self.violations and not any(election.victory for election in elections):
             return (
@@ -267,7 +273,7 @@ class LogReport:
         """Yield the lines of the report for a terminal. The last cluster comes first, and the caveats last."""
         yield from self.own_text(self.unexplained())
         for other in reversed(self.earlier):
-            yield from ("", f"Another cluster or test ({other.story.log.title}):", "")
+            yield from ("", f"Another cluster or test ({other.account.log.title}):", "")
             yield from other.own_text()
         yield from ("", f"{ALL_CLUSTERS}:") if self.earlier else ()
         yield from (f"  {line}" for line in self.caveats())
@@ -328,25 +334,25 @@ class LogReport:
 
     def own_json(self) -> dict[str, Any]:
         """Return the data about this cluster."""
-        writer = JsonWriter(self.story)
+        writer = JsonWriter(self.account)
         statements = [*self.headlines(), *self.problems(), *self.sentences()]
-        return writer.story() | {
+        return writer.account() | {
             "violations": [
-                self._finding_json(writer, finding) for finding in self.story.violations
+                self._finding_json(writer, finding) for finding in self.account.violations
             ],
             "suspicions": [
                 self._finding_json(writer, finding) | {"doubt": finding.doubt}
-                for finding in self.story.suspicions
+                for finding in self.account.suspicions
             ],
             "pattern_draft": self._proofs.draft or None,
             "statements": [writer.statement(statement) for statement in dict.fromkeys(statements)],
             "fetch": self.advice(),
             "notes": self.notes,
-            "title": self.story.log.title,
+            "title": self.account.log.title,
         }
 
     def _finding_json(self, writer: JsonWriter, finding: Contradiction) -> dict[str, Any]:
-        first, second = map(self.story.evidence, (finding.first, finding.second))
+        first, second = map(self.account.evidence, (finding.first, finding.second))
         return {
             "property": finding.property.name,
             "time": writer.time(second),

@@ -13,8 +13,8 @@ import attrs
 from raftviz.core.recordings.schema import MAX_NUMBER, NOBODY, ROLES
 from raftviz.core.sim.host import SHUT_DOWN
 from raftviz.core.sim.units import NEVER, US_PER_S
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.observations import Sight
-from raftviz.extras.report.story import ClusterStory
 
 Told = dict[str, Any]
 
@@ -57,19 +57,19 @@ class _Shown:
 class LogStates:
     """The states of the servers. Ask for each line in the order of time."""
 
-    def __init__(self, story: ClusterStory) -> None:
-        self._story = story
-        self._shutdown_us = NEVER if story.log.files[0].pattern.knows("start") else _SHUTDOWN_US
+    def __init__(self, account: ClusterAccount) -> None:
+        self._account = account
+        self._shutdown_us = NEVER if account.log.files[0].pattern.knows("start") else _SHUTDOWN_US
         self._shown: dict[int, _Shown] = defaultdict(_Shown)
         self._lines: dict[int, list[tuple[int, bool]]] = defaultdict(list)
         """For each server, the times of its lines, and whether each one belongs to a start."""
-        for sight in story.log.sights():
+        for sight in account.log.sights():
             self._lines[sight.server].append((sight.time_us, sight.facts.get("event") == "start"))
         self._step_downs = {
-            leadership.end for leadership in story.leaderships if leadership.why == "follower"
+            leadership.end for leadership in account.leaderships if leadership.why == "follower"
         }
         self._crashes = [
-            event for event in story.events if event.kind == "crashed" and event.basis != "guess"
+            event for event in account.events if event.kind == "crashed" and event.basis != "guess"
         ]
 
     def state_in(self, sight: Sight) -> Told:
@@ -109,10 +109,17 @@ class LogStates:
     def _role_and_term(self, sight: Sight, shown: _Shown) -> Told:
         facts = sight.facts
         role, term = self._role_in(sight), facts.get("term")
-        if not role and shown.role == "leader" and self._story.evidence(sight) in self._step_downs:
+        if (
+            not role
+            and shown.role == "leader"
+            and self._account.evidence(sight) in self._step_downs
+        ):
             role = "follower"
         state: Told = {}
-        if role == "candidate" and self._story.log.files[sight.file].pattern.candidate_may_pre_vote:
+        if (
+            role == "candidate"
+            and self._account.log.files[sight.file].pattern.candidate_may_pre_vote
+        ):
             shown.proposed_term, term = term or 0, None
         elif role == "leader" and shown.role == "candidate" and term is None:
             term = shown.proposed_term or shown.term or None
@@ -132,7 +139,7 @@ class LogStates:
     def changes_after(self, sight: Sight) -> Iterator[StateChange]:
         """Yield what a line changes besides the values that it contains."""
         facts, server, shown = sight.facts, sight.server, self._shown[sight.server]
-        name, following = self._story.name(server), self._next_line(server)
+        name, following = self._account.name(server), self._next_line(server)
         is_last = following is None or (following[1] and facts.get("event") != "start")
         pause_us = following[0] - sight.time_us if following else 0
         if facts.get("event") == "panic":
@@ -156,7 +163,7 @@ class LogStates:
         shown, following, name = (
             self._shown[server],
             self._next_line(server),
-            self._story.name(server),
+            self._account.name(server),
         )
         has_crashed = any(
             event.server == server and event.first.time_us <= sight.time_us < event.last.time_us
@@ -166,14 +173,14 @@ class LogStates:
             why = f"raftviz concludes that {name} has crashed, because it starts again without a shutdown."
             yield self._down(server, "crashed", why)
         elif following is None and shown.status == "up":
-            why = f"The log of {name} has no further line about Raft, and {self._story.name(sight.server)} has lost contact."
+            why = f"The log of {name} has no further line about Raft, and {self._account.name(sight.server)} has lost contact."
             yield self._unknown(server, why)
 
     def _replace_leaders(self, term: int) -> Iterator[StateChange]:
         """Yield the leaders of earlier terms. The logs do not say whether they still regard themselves as leaders."""
         for server, shown in self._shown.items():
             if shown.role == "leader" and 0 < shown.term < term:
-                why = f"Term {term} has a leader, and {self._story.name(server)} has written no line about this so far."
+                why = f"Term {term} has a leader, and {self._account.name(server)} has written no line about this so far."
                 yield self._unknown(server, why)
 
     def _next_line(self, server: int) -> tuple[int, bool] | None:
@@ -196,7 +203,7 @@ class LogStates:
         return StateChange(server, status, state, why)
 
     def _name(self, server: int) -> str:
-        return self._story.log.servers[server - 1] if server else NOBODY
+        return self._account.log.servers[server - 1] if server else NOBODY
 
     def _role_in(self, sight: Sight) -> str:
         """Return the role that a line names or implies, or ""."""
@@ -204,5 +211,5 @@ class LogStates:
         if facts.get("role") in ROLES:
             return str(facts["role"])
         leader = facts.get("leader")
-        follows = leader and self._story.log.shows_follower(sight.server, leader, facts)
+        follows = leader and self._account.log.shows_follower(sight.server, leader, facts)
         return "follower" if follows or facts.get("event") in ("start", "no-majority") else ""

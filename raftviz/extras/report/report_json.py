@@ -5,13 +5,13 @@ from typing import Any
 
 from raftviz.core.sim.time_display import clock_text
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.conclusions.elections import Election
 from raftviz.extras.report.conclusions.evidence import CitedLine, Statement, basis_of
 from raftviz.extras.report.conclusions.outages import Outage
 from raftviz.extras.report.conclusions.server_events import ServerEvent
 from raftviz.extras.report.sentences.cause_sentences import UNKNOWN_CAUSE, CauseSentences
 from raftviz.extras.report.sentences.wording import Wording, moment
-from raftviz.extras.report.story import ClusterStory
 
 Json = dict[str, Any]
 
@@ -34,26 +34,27 @@ _KINDS = (
 class JsonWriter:
     """Writes the parts of a report. Unknown values are None."""
 
-    def __init__(self, story: ClusterStory) -> None:
-        self._story, self._words = story, Wording(story)
+    def __init__(self, account: ClusterAccount) -> None:
+        self._account, self._words = account, Wording(account)
         self._causes = CauseSentences(self._words)
-        self._names = [None, *story.log.servers]
+        self._names = [None, *account.log.servers]
 
-    def story(self) -> Json:
-        """Return all that the story contains."""
-        story, files = self._story, self._story.log.files
+    def account(self) -> Json:
+        """Return all that the account contains."""
+        account, files = self._account, self._account.log.files
         read = sum(file.line_count for file in files)
         recognized = sum(file.recognized for file in files)
         return {
-            "servers": list(story.log.distinct_servers),
+            "servers": list(account.log.distinct_servers),
             "state": self._state(),
-            "outages": [self._outage(outage) for outage in story.outages],
+            "outages": [self._outage(outage) for outage in account.outages],
             "elections": self._elections(),
             "events": [self._event(event) for event in self._events()],
-            "date_is_guessed": story.has_dates and any(file.time_kind != "date" for file in files),
-            "clocks": {name: _ms(offset) for name, offset in story.log.shifted_clocks.items()},
+            "date_is_guessed": account.has_dates
+            and any(file.time_kind != "date" for file in files),
+            "clocks": {name: _ms(offset) for name, offset in account.log.shifted_clocks.items()},
             "clock_errors_ms": {
-                name: _ms(error_us) for name, error_us in story.log.shift_errors_us.items()
+                name: _ms(error_us) for name, error_us in account.log.shift_errors_us.items()
             },
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
         }
@@ -63,11 +64,11 @@ class JsonWriter:
         if line is None or not line.is_timed:
             return None
         precision_us = self._words.precision_us(line)
-        if not self._story.has_dates:
+        if not self._account.has_dates:
             time_us = line.time_us - (
                 line.time_us % precision_us if precision_us > US_PER_MS else 0
             )
-            return max(0, time_us - self._story.start_us) / US_PER_MS
+            return max(0, time_us - self._account.start_us) / US_PER_MS
         zone = "Z" if self._words.is_utc else ""
         return f"{moment(line.time_us):%Y-%m-%d}T{clock_text(line.time_us, precision_us)}{zone}"
 
@@ -81,7 +82,7 @@ class JsonWriter:
         }
 
     def _state(self) -> Json:
-        state = self._story.state
+        state = self._account.state
         leader, outage = state.leader, state.outage
         lines: Sequence[CitedLine] = ()
         scope = "cluster" if state.is_known else None
@@ -123,10 +124,10 @@ class JsonWriter:
         }
 
     def _elections(self) -> list[Json]:
-        story = self._story
-        ended = {outage.next.term: outage for outage in story.outages if outage.next}
-        found, outage = [], story.state.outage
-        for election in reversed(story.elections):
+        account = self._account
+        ended = {outage.next.term: outage for outage in account.outages if outage.next}
+        found, outage = [], account.state.outage
+        for election in reversed(account.elections):
             outage = ended.get(election.term) if election.victory else outage
             found.append(self._election(election, outage))
         return found[::-1]
@@ -162,10 +163,10 @@ class JsonWriter:
         if outage.previous and not outage.previous.is_own and outage.sign.line != outage.first.line:
             return None  # without the log of the leader, only a closed connection is a sign of life
         if (
-            self._story.log.clock_error_us(outage.sign.server, outage.end.server) or 0
+            self._account.log.clock_error_us(outage.sign.server, outage.end.server) or 0
         ) > _EXACT_CLOCK_US:
             return outage.duration.max_us
-        precision_us = self._story.log.precision_us
+        precision_us = self._account.log.precision_us
         span_us = (
             outage.end.time_us - outage.sign.time_us + precision_us * (precision_us >= US_PER_S)
         )
@@ -174,7 +175,7 @@ class JsonWriter:
     def _events(self) -> Iterable[ServerEvent]:
         """Yield the events that are no guesses. A panic is a crash, which the next start does not repeat."""
         panicked: set[int] = set()
-        for event in self._story.events:
+        for event in self._account.events:
             is_repeated = event.kind == "crashed" and event.server in panicked
             if event.kind == "panic":
                 panicked.add(event.server)

@@ -135,7 +135,7 @@ class PreparedSlide:
     @property
     def shows_cluster(self) -> bool:
         """Whether the slide has a cluster, and no sliders cover it now."""
-        return self.has_cluster and not (self.run and self.run.current.story)
+        return self.has_cluster and not (self.run and self.run.current.study)
 
     @property
     def picture(self) -> str:

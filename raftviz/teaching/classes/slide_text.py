@@ -86,9 +86,9 @@ class SlideText:
         """Return whether the text fits these sliders. One of several sentences fits only its own stop."""
         step, texts = self.step, self.frame.texts if self.frame else ()
         sentences = {text.sentence for text in texts if text.sentence and text.question is None}
-        if step is None or step.story is None or not self.sentence or len(sentences) < 2:
+        if step is None or step.study is None or not self.sentence or len(sentences) < 2:
             return True
-        return positions == (step.slider_positions or step.story.start)
+        return positions == (step.slider_positions or step.study.start)
 
 
 @attrs.frozen(eq=False)
@@ -146,7 +146,7 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
 
 
 def _needs_column(text: SlideText) -> bool:
-    has_sliders = bool(text.step and text.step.story)
+    has_sliders = bool(text.step and text.step.study)
     return text.has_column or has_sliders or width_in_letters(text.caption) > _LONGEST_CAPTION
 
 

@@ -32,8 +32,8 @@ def slider_lesson(slide: Slide) -> GeneratedLesson | None:
     """Return a lesson whose only step has the slide's own sliders, or None. Raises ScriptError."""
     if (sliders := sliders_of(slide)) is None:
         return None
-    if (story := read_sliders(sliders)).goal:  # Errors must name the lines of the plan.
-        solution_of(story, sliders.line)
+    if (study := read_sliders(sliders)).goal:  # Errors must name the lines of the plan.
+        solution_of(study, sliders.line)
     title = " ".join(slide.title.split())[:200] or "Sliders"
     head = f"---\ntitle: {json.dumps(title, ensure_ascii=False)}\nseed: 1\n---\n# {title} {{#sliders}}\n"
     return GeneratedLesson(
@@ -50,13 +50,13 @@ def with_slider_stops(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
             assert stop.state is not None
             stops.append(stop)
             number, step = stop.state.number, stop.state.current
-            if step.story is None or number in moved or step.question or step.hidden_answer:
+            if step.study is None or number in moved or step.question or step.hidden_answer:
                 continue
             moved.add(number)
             # The stop at which the task is done shows the solution, unless a question takes its room.
             task = step.slider_task if len(step.answers) == len(step.step.predictions) else None
-            solution = solution_of(task.story, task.line) if task else None
-            later = [positions for positions in step.story.prepared[1:] if positions != solution]
+            solution = solution_of(task.study, task.line) if task else None
+            later = [positions for positions in step.study.prepared[1:] if positions != solution]
             for at, positions in enumerate(later, 1):
                 shown = attrs.evolve(step, slider_positions=positions, slider_stop=at)
                 stops.append(

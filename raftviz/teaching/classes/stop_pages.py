@@ -35,7 +35,7 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.slider_texts import result_text
-from raftviz.tools.experiments.sweep import StoryResult, run_story
+from raftviz.tools.experiments.sweep import StudyResult, run_study
 
 
 @attrs.frozen
@@ -61,7 +61,7 @@ class StopPage:
     because_topics: PageTopic = PageTopic.NONE
     image: ExportedPicture | None = None
     """The teacher's own picture, which fills the page."""
-    result: StoryResult | None = None
+    result: StudyResult | None = None
     """The run of sliders, whose timeline is the picture."""
 
     @property
@@ -165,9 +165,9 @@ def _with_sentence(
 
 def _with_sliders(pages: Sequence[StopPage], step: StepProgress) -> list[StopPage]:
     """Return the pages with the timeline and the result of the step's sliders. Without sliders, return none."""
-    if step.story is None:
+    if step.study is None:
         return []
-    result = run_story(step.story, step.slider_positions or step.story.start)
+    result = run_study(step.study, step.slider_positions or step.study.start)
     goal = on_paper(step.slider_task) if step.slider_task else ""
     texts = [*filter(None, (goal, result_text(result)))]
     return [

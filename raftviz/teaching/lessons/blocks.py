@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
-from raftviz.tools.experiments.stories import SliderStory
+from raftviz.tools.experiments.studies import SliderStudy
 from raftviz.tools.futures.question import FuturesQuestion
 
 
@@ -93,16 +93,16 @@ class FuturesTask(MeasurementTask):
 
 @attrs.frozen
 class SliderTask(MeasurementTask):
-    """A task to meet the goal of a story. The next block has its sliders."""
+    """A task to meet the goal of a study. The next block has its sliders."""
 
-    story: SliderStory
+    study: SliderStudy
 
 
 @attrs.frozen
 class SliderBlock(Block):
-    """The sliders of a story. Its timeline takes the place of the stage for the rest of the step."""
+    """The sliders of a study. Its timeline takes the place of the stage for the rest of the step."""
 
-    story: SliderStory
+    study: SliderStudy
 
 
 @attrs.frozen

@@ -25,7 +25,7 @@ from raftviz.teaching.lessons.parsing.outline import LessonIds
 from raftviz.teaching.lessons.parsing.pointer_marks import is_pointer
 from raftviz.teaching.lessons.passages import passages_in
 from raftviz.teaching.lessons.questions import Question
-from raftviz.tools.experiments.stories import SliderStory
+from raftviz.tools.experiments.studies import SliderStudy
 
 AnyBlock = TypeVar("AnyBlock", bound=Block)
 
@@ -86,14 +86,14 @@ class LessonStep:
         return bool(self.tasks or self.predictions)
 
     @property
-    def story(self) -> SliderStory | None:
-        """The story of the step's sliders, or None."""
-        return next((block.story for block in self.all(SliderBlock)), None)
+    def study(self) -> SliderStudy | None:
+        """The study of the step's sliders, or None."""
+        return next((block.study for block in self.all(SliderBlock)), None)
 
     @property
-    def is_only_story(self) -> bool:
+    def is_only_study(self) -> bool:
         """Whether the step has sliders, and does not need the lesson's own cluster."""
-        return self.story is not None and not any(map(uses_cluster, self.blocks))
+        return self.study is not None and not any(map(uses_cluster, self.blocks))
 
     @property
     def exercises(self) -> set[str]:

@@ -1,8 +1,8 @@
-"""Ranks passages by BM25, with SQLite's full-text search (FTS5) in memory.
+"""Ranks articles by BM25, with SQLite's full-text search (FTS5) in memory.
 
-Each kind of passage has its own table, so a guide never competes with a question. Texts and queries get
+Each kind of article has its own table, so a guide never competes with a question. Texts and queries get
 a further token for each group of synonyms, so a synonym matches once, and the same word matches twice.
-A passage scores for its whole text, and for the best of its titles, such as the wordings of a question.
+An article scores for its whole text, and for the best of its titles, such as the wordings of a question.
 """
 
 import re
@@ -12,7 +12,7 @@ from difflib import get_close_matches
 from functools import cache
 
 from raftviz.system.sqlite_connection import connect
-from raftviz.teaching.lookup.passages import GROUPS, Passage
+from raftviz.teaching.lookup.articles import GROUPS, Article
 from raftviz.teaching.lookup.wording import SYNONYMS, split_words, without_fillers
 
 _MOST_QUESTIONS, _MOST_OTHERS, _SHORTEST_PREFIX = 5, 3, 3
@@ -21,13 +21,13 @@ _ENOUGH_WORDS = 3
 """A good match has most of the typed words. For a question, this number is always enough."""
 
 
-class PassageIndex:
-    """The searchable words of passages. Raises sqlite3.OperationalError if SQLite lacks FTS5."""
+class ArticleIndex:
+    """The searchable words of articles. Raises sqlite3.OperationalError if SQLite lacks FTS5."""
 
     def __init__(self) -> None:
-        self._rows: list[tuple[Passage, bool]] = []
-        """The passage of each row, and whether the row has its whole text instead of a title."""
-        self._named: defaultdict[str, list[Passage]] = defaultdict(list)
+        self._rows: list[tuple[Article, bool]] = []
+        """The article of each row, and whether the row has its whole text instead of a title."""
+        self._named: defaultdict[str, list[Article]] = defaultdict(list)
         self._spellings: dict[str, str] = {}
         """The words of names that users can type in one piece, such as “commitindex”."""
         self._tokens = cache(self._with_synonyms)
@@ -40,49 +40,49 @@ class PassageIndex:
         """Free the memory of the database."""
         self._database.close()
 
-    def add(self, passages: Iterable[Passage]) -> None:
-        """Make passages searchable."""
-        for passage in passages:
-            for words in map(split_words, passage.names):
-                self._named["".join(words)].append(passage)
-                if passage.kind == "Glossary":
+    def add(self, articles: Iterable[Article]) -> None:
+        """Make articles searchable."""
+        for article in articles:
+            for words in map(split_words, article.names):
+                self._named["".join(words)].append(article)
+                if article.kind == "Glossary":
                     self._spellings.setdefault("".join(words), " ".join(words))
-            texts = passage.title, passage.unshown, passage.text, *dict(passage.sections).values()
-            self._add_row(passage, " ".join(texts), is_whole=True)
-            for title in dict.fromkeys((passage.title, *passage.names)):
-                self._add_row(passage, title, is_whole=False)
+            texts = article.title, article.unshown, article.text, *dict(article.sections).values()
+            self._add_row(article, " ".join(texts), is_whole=True)
+            for title in dict.fromkeys((article.title, *article.names)):
+                self._add_row(article, title, is_whole=False)
 
-    def _add_row(self, passage: Passage, text: str, *, is_whole: bool) -> None:
+    def _add_row(self, article: Article, text: str, *, is_whole: bool) -> None:
         tokens = (
             token for word in without_fillers(split_words(text)) for token in self._tokens(word)
         )
-        insert = f'INSERT INTO "{passage.kind}"(rowid, text) VALUES (?, ?)'
+        insert = f'INSERT INTO "{article.kind}"(rowid, text) VALUES (?, ?)'
         self._database.execute(insert, (len(self._rows), " ".join(tokens)))
-        self._rows.append((passage, is_whole))
+        self._rows.append((article, is_whole))
 
-    def search(self, typed: str) -> list[Passage]:
-        """Return the passages with this name, and then the good matches of each kind, best first."""
+    def search(self, typed: str) -> list[Article]:
+        """Return the articles with this name, and then the good matches of each kind, best first."""
         words = " ".join(self._spellings.get(word, word) for word in split_words(typed)).split()
         if not any(map(str.isalnum, typed)):
             return []
         wanted = without_fillers(words)
         named = self._named.get("".join(words)) or self._named.get("".join(wanted), [])
         queries = [self._query(word, is_last=word == words[-1]) for word in dict.fromkeys(wanted)]
-        found = (passage for kind in GROUPS for passage in self._best(kind, queries))
+        found = (article for kind in GROUPS for article in self._best(kind, queries))
         return list(dict.fromkeys((*named, *found)))
 
-    def _best(self, kind: str, queries: list[str]) -> list[Passage]:
+    def _best(self, kind: str, queries: list[str]) -> list[Article]:
         needed, most = len(queries) // 2 + 1, _MOST_OTHERS
         if kind == "Question":
             needed, most = min(needed, _ENOUGH_WORDS), _MOST_QUESTIONS
         counts = Counter(row for query in queries for row in self._ranked(kind, query))
         good = {self._rows[row][0] for row, count in counts.items() if count >= needed}
-        scores: defaultdict[Passage, dict[bool, float]] = defaultdict(dict)
+        scores: defaultdict[Article, dict[bool, float]] = defaultdict(dict)
         for row, score in self._ranked(kind, " OR ".join(queries)).items():
-            passage, is_whole = self._rows[row]
-            if passage in good:
-                scores[passage].setdefault(is_whole, score)
-        return sorted(scores, key=lambda passage: -sum(scores[passage].values()))[:most]
+            article, is_whole = self._rows[row]
+            if article in good:
+                scores[article].setdefault(is_whole, score)
+        return sorted(scores, key=lambda article: -sum(scores[article].values()))[:most]
 
     def _query(self, word: str, *, is_last: bool) -> str:
         """Return the query for a word. An unknown word can be mistyped, and the last one incomplete."""

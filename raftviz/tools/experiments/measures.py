@@ -22,7 +22,7 @@ NO_CLIENT = "No client waited for a response"
 
 @attrs.frozen
 class Measure:
-    """A number that a story can show. It counts a ``noun``, or else it is a duration in µs.
+    """A number that a study can show. It counts a ``noun``, or else it is a duration in µs.
 
     ``label`` names the axis of a curve. ``if_zero`` and ``if_missing`` replace the ``sentence``.
     """

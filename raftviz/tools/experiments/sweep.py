@@ -1,4 +1,4 @@
-"""Run a story at one position of its sliders, or at all positions of a slider with many seeds.
+"""Run a study at one position of its sliders, or at all positions of a slider with many seeds.
 
 The generators pause after a few milliseconds of work, so that the window stays responsive.
 """
@@ -18,20 +18,20 @@ from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.experiments.measures import MEASURES, RunNumbers
 from raftviz.tools.experiments.sliders import Slider
-from raftviz.tools.experiments.stories import Positions, SliderStory
+from raftviz.tools.experiments.studies import Positions, SliderStudy
 
 MOST_EVENTS = 20_000
 """The number of events after which a run stops."""
 
 
 @attrs.frozen(eq=False)
-class StoryResult:
-    """One run of a story, until ``end_us``. ``notes`` name the lines that no longer apply.
+class StudyResult:
+    """One run of a study, until ``end_us``. ``notes`` name the lines that no longer apply.
 
     If the run has stopped early, the last note says why.
     """
 
-    story: SliderStory
+    study: SliderStudy
     positions: Positions
     runner: ScenarioRunner
     branch: Branch
@@ -50,31 +50,31 @@ class StoryResult:
         """The main result, such as “All tickets after 360 ms”."""
         if self.has_stopped:
             return f"The run stopped at {duration_words(self.end_us)}"
-        return self.numbers.sentence(self.story.measures[0])
+        return self.numbers.sentence(self.study.measures[0])
 
     @property
     def second_line(self) -> str:
         """The other results, such as “S1 sent 16 requests”."""
-        sentences = [*map(self.numbers.sentence, self.story.measures[1:])]
+        sentences = [*map(self.numbers.sentence, self.study.measures[1:])]
         return ". ".join(sentences) + ("." if len(sentences) > 1 else "")
 
     @property
     def curve_value(self) -> float:
         """The main result, as a ``CurvePoint`` counts it."""
-        story, key = self.story, self.story.measures[0]
+        study, key = self.study, self.study.measures[0]
         value = self.numbers.values[key]
         if value is None or (self.has_stopped and not MEASURES[key].noun):
-            value = (story.end_us or self.end_us) - story.start_us
+            value = (study.end_us or self.end_us) - study.start_us
         return value if MEASURES[key].noun else in_ms(value)
 
     @property
     def meets_goal(self) -> bool:
-        """Whether the story has a goal, and this run meets all its limits."""
-        limits = [limit.holds(self.numbers.values) for limit in self.story.goal]
+        """Whether the study has a goal, and this run meets all its limits."""
+        limits = [limit.holds(self.numbers.values) for limit in self.study.goal]
         return bool(limits) and all(limits) and not self.has_stopped
 
 
-class _StoryRunner(ScenarioRunner):
+class _StudyRunner(ScenarioRunner):
     """Continues after a statement that cannot run, because another setting can cause this."""
 
     def _play(self, placed: syntax_tree.NumberedStatement) -> Iterator[None]:
@@ -89,7 +89,7 @@ class _StoryRunner(ScenarioRunner):
                 raise
             self._fail(placed, error.message if isinstance(error, ScriptError) else str(error))
 
-    def describe_lines(self, story: SliderStory) -> Iterator[str]:
+    def describe_lines(self, study: SliderStudy) -> Iterator[str]:
         """Yield a sentence for each line that has failed, had no effect, or overrides a slider."""
         actions = {
             placed.line: placed.statement.act
@@ -97,7 +97,7 @@ class _StoryRunner(ScenarioRunner):
             if isinstance(placed.statement, syntax_tree.ActionStatement)
         }
         for line, act in actions.items():
-            if line and any(slider.is_replaced_by(act) for slider in story.sliders):
+            if line and any(slider.is_replaced_by(act) for slider in study.sliders):
                 yield f"Line {line}, “{act_to_text(act)}”, replaces the value that you chose."
         found = [(failure.line, failure.sentence) for failure in self.failures]
         found += [(note.line, note.sentence) for note in self.notes]
@@ -108,62 +108,62 @@ class _StoryRunner(ScenarioRunner):
 
 
 def scenario_at(
-    story: SliderStory, positions: Positions, seed: int | None = None
+    study: SliderStudy, positions: Positions, seed: int | None = None
 ) -> syntax_tree.Scenario:
-    """Return the scenario of a story with the values of its sliders."""
-    scenario = attrs.evolve(story.scenario, look=None)
+    """Return the scenario of a study with the values of its sliders."""
+    scenario = attrs.evolve(study.scenario, look=None)
     if seed is not None:
         scenario = attrs.evolve(scenario, settings=attrs.evolve(scenario.settings, seed=seed))
-    for slider, position in zip(story.sliders, positions, strict=True):
+    for slider, position in zip(study.sliders, positions, strict=True):
         scenario = slider.applied(scenario, position)
     return scenario
 
 
-def running_story(
-    story: SliderStory, positions: Positions, seed: int | None = None, most: int = MOST_EVENTS
-) -> Generator[None, None, StoryResult]:
-    """Run a story in small steps, for about ``most`` events at most. Measure its last branch."""
-    scenario = scenario_at(story, positions, seed)
-    end = syntax_tree.NumberedStatement(syntax_tree.RunUntilTime(story.end_us), 0)
-    if story.end_us:
+def running_study(
+    study: SliderStudy, positions: Positions, seed: int | None = None, most: int = MOST_EVENTS
+) -> Generator[None, None, StudyResult]:
+    """Run a study in small steps, for about ``most`` events at most. Measure its last branch."""
+    scenario = scenario_at(study, positions, seed)
+    end = syntax_tree.NumberedStatement(syntax_tree.RunUntilTime(study.end_us), 0)
+    if study.end_us:
         scenario = attrs.evolve(scenario, statements=(*scenario.statements, end))
-    runner, stop = _StoryRunner(scenario, most=most), []
+    runner, stop = _StudyRunner(scenario, most=most), []
     try:
         yield from runner.playing()
     except ScriptError as error:
         place = f" in line {error.line}" if error.line else ""
         stop.append(f"The run stopped{place}, because {error.message}.")
     now_us = runner.world.time_us
-    end_us = min(now_us, story.end_us or now_us)
-    numbers = RunNumbers(runner.history, runner.branch, min(story.start_us, end_us), end_us)
+    end_us = min(now_us, study.end_us or now_us)
+    numbers = RunNumbers(runner.history, runner.branch, min(study.start_us, end_us), end_us)
     measured = [f"The numbers are those of the last branch, “{runner.branch.name}”."]
-    notes = (*(measured if runner.branch.parent else ()), *runner.describe_lines(story), *stop)
+    notes = (*(measured if runner.branch.parent else ()), *runner.describe_lines(study), *stop)
     has_stopped = bool(stop) and end_us == now_us
-    return StoryResult(story, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)
+    return StudyResult(study, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)
 
 
-def run_story(story: SliderStory, positions: Positions, seed: int | None = None) -> StoryResult:
-    """Run a story at once. Without a ``seed``, use the seed of its scenario."""
-    return result_of(running_story(story, positions, seed))
+def run_study(study: SliderStudy, positions: Positions, seed: int | None = None) -> StudyResult:
+    """Run a study at once. Without a ``seed``, use the seed of its scenario."""
+    return result_of(running_study(study, positions, seed))
 
 
-def sweep(story: SliderStory, varied: Slider, most: int) -> Iterator[StoryResult]:
-    """Yield a run for each value of a slider. The other sliders of the story stay at their start."""
+def sweep(study: SliderStudy, varied: Slider, most: int) -> Iterator[StudyResult]:
+    """Yield a run for each value of a slider. The other sliders of the study stay at their start."""
     kept = {
         slider: position
-        for slider, position in zip(story.sliders, story.start, strict=True)
+        for slider, position in zip(study.sliders, study.start, strict=True)
         if slider.setting != varied.setting or varied.server not in (0, slider.server)
     }
-    story = attrs.evolve(story, sliders=(*kept, varied), chosen_positions=())
+    study = attrs.evolve(study, sliders=(*kept, varied), chosen_positions=())
     for position in range(len(varied.values)):
-        yield result_of(running_story(story, (*kept.values(), position), most=most))
+        yield result_of(running_study(study, (*kept.values(), position), most=most))
 
 
 @attrs.frozen
 class CurvePoint:
     """The main result of several ``runs`` at one position of a slider. Durations are in ms.
 
-    The ``unfinished`` runs count with the whole time that the story shows.
+    The ``unfinished`` runs count with the whole time that the study shows.
     """
 
     position: int
@@ -174,26 +174,26 @@ class CurvePoint:
     unfinished: int
 
 
-def curve_label(story: SliderStory) -> str:
+def curve_label(study: SliderStudy) -> str:
     """Return what the curve shows, with its unit."""
-    measure = MEASURES[story.measures[0]]
+    measure = MEASURES[study.measures[0]]
     return measure.label if measure.noun else f"{measure.label} (ms)"
 
 
 def curve_steps(
-    story: SliderStory, positions: Positions, slider: int = 0
+    study: SliderStudy, positions: Positions, slider: int = 0
 ) -> Iterator[tuple[CurvePoint, ...] | None]:
-    """Move one slider through its values, with the seeds from 1 to ``story.seeds``.
+    """Move one slider through its values, with the seeds from 1 to ``study.seeds``.
 
     Yield None after each small step, and the whole curve so far after each seed.
     """
-    key = story.measures[0]
-    results: list[list[float]] = [[] for _ in story.sliders[slider].values]
+    key = study.measures[0]
+    results: list[list[float]] = [[] for _ in study.sliders[slider].values]
     unfinished = [0] * len(results)
-    for seed in range(1, story.seeds + 1):
+    for seed in range(1, study.seeds + 1):
         for position, values in enumerate(results):
             moved = (*positions[:slider], position, *positions[slider + 1 :])
-            result = yield from running_story(story, moved, seed)
+            result = yield from running_study(study, moved, seed)
             unfinished[position] += result.numbers.values[key] is None or result.has_stopped
             values.append(result.curve_value)
         yield tuple(

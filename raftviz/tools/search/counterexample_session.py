@@ -6,7 +6,7 @@ correct algorithm, so that users can compare the two runs.
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.recordings.writer import recording_lines
-from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.events import Acted
@@ -93,7 +93,7 @@ def _violation_of(runner: PlanRunner) -> Violation:
 
 def _correct_rule(variant: str) -> str:
     """Return the part of a bug's description that says how the correct algorithm behaves."""
-    return story_of(variant_named(variant))[0]
+    return description_parts(variant_named(variant))[0]
 
 
 def finding_of(

@@ -25,7 +25,7 @@ _MODULES = (
     "pyqtgraph",
     "raftviz.ui.panels.plots.panel",
     "raftviz.ui.tools.experiments.panel",
-    "raftviz.ui.tools.experiments.story_page",
+    "raftviz.ui.tools.experiments.study_page",
     "raftviz.ui.tools.futures.panel",
 )
 """The modules whose import takes long, in the order in which they need each other."""

@@ -146,9 +146,9 @@ def _election_timeouts(context: AppContext) -> View:
 
 
 def _try_a_setting(context: AppContext) -> View:
-    from raftviz.ui.tools.experiments.story_page import StoryPage
+    from raftviz.ui.tools.experiments.study_page import StudyPage
 
-    return StoryPage(context)
+    return StudyPage(context)
 
 
 def _futures(context: AppContext) -> View:

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.compare.leaderless_time import LeaderlessTime
-from raftviz.core.explain.story import Story
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
@@ -53,9 +53,9 @@ def test_a_single_server_needs_no_messages():
     assert LeaderlessTime(session.history, session.branch).between(ms(600), ms(700)) == 0
 
 
-def test_the_story_counts_the_time_with_an_isolated_leader():
+def test_the_chronicle_counts_the_time_with_an_isolated_leader():
     session = after("partition S1\nrun 600ms")
-    lines = Story(session.milestones, session.branch).lines(session.moment)
+    lines = Chronicle(session.milestones, session.branch).lines(session.moment)
     assert any("without a leader" in line.note for line in lines)
 
 

@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.explain.message_words import decision_of, message_words
 from raftviz.core.explain.moves.election import clock_election
 from raftviz.core.explain.outcomes import explained_count, milestone_headline, moment_headline
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.story import Story
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
@@ -35,7 +35,7 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         election = clock_election(moment, moment.state, number)
         for answer in election.answers.values() if election else ():
             yield "card", answer.number, " / ".join(vote_lines(moment, answer))
-    for line in Story(session.milestones, session.branch).lines(session.moment):
+    for line in Chronicle(session.milestones, session.branch).lines(session.moment):
         yield "history", line.number, line.text
 
 

@@ -6,7 +6,7 @@ from raftviz.core.explain.branch_titles import branch_title
 from raftviz.core.session.undo import Edit
 from raftviz.core.sim.actions.action import MessageSelector
 from raftviz.core.sim.actions.types import Crash, Drop, Partition, Request
-from tests.core.session.stories import ELECTED, played
+from tests.core.session.sample_runs import ELECTED, played
 
 
 def title(session):

@@ -9,8 +9,8 @@ from raftviz.core.explain.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
-from tests.core.explain.story_lines import story
-from tests.core.session.stories import played
+from tests.core.explain.chronicle_lines import chronicle
+from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import board, sentence
 
 TWO_WRITES = "5\nvariant vote_saved_before_term"
@@ -39,7 +39,7 @@ def test_an_equal_log_is_not_called_less_up_to_date(pre_vote):
     told = headlines(played(script))
     assert "at least as up-to-date" in told
     assert "less up-to-date" not in told
-    assert not any("behind" in line for line in story(script))
+    assert not any("behind" in line for line in chronicle(script))
 
 
 def test_a_majority_commits_nothing_if_a_commit_needs_all_servers():

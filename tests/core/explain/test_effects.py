@@ -11,8 +11,8 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.secrecy import OPEN_QUESTION
-from tests.core.explain.story_lines import lines
-from tests.core.session.stories import played
+from tests.core.explain.chronicle_lines import lines
+from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, sentence
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
@@ -59,7 +59,7 @@ def test_a_follower_only_learns_of_a_commit():
         (DEPOSED, MilestoneKind.STEP_DOWN),
     ],
 )
-def test_the_story_and_the_result_of_a_move_have_the_same_words(moves, kind):
+def test_the_chronicle_and_the_result_of_a_move_have_the_same_words(moves, kind):
     session = board(moves)
     text = EffectText(only(kind, session), session.moment)
     assert str(text.sentence) in [line.text for line in lines(session)]

@@ -20,7 +20,7 @@ from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.reasons import explain
 from raftviz.raft.sentences import filled
-from tests.core.session.stories import played
+from tests.core.session.sample_runs import played
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
 

@@ -14,7 +14,7 @@ from raftviz.core.sim.moment_counts import known_variants
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
-from tests.core.session.stories import played
+from tests.core.session.sample_runs import played
 from tests.core.sim.worlds import do, run, wait
 
 FLEXIBLE = "wins: votes >= 4", "commits: copies >= 2 and entryTerm == currentTerm"

@@ -2,11 +2,11 @@
 
 import pytest
 
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.explain.point import resting_point
-from raftviz.core.explain.story import Story
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move
@@ -23,14 +23,14 @@ from raftviz.raft.reasons import (
     REFUSE_VOTE_ALREADY_VOTED,
     STORE_ENTRIES,
 )
-from tests.core.session.stories import ELECTED, played
+from tests.core.session.sample_runs import ELECTED, played
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
 
 ADDING = f"{COMMITTED}; members S1 S2 S3 S4"
 
 
 def lines(session, unfolded=()):
-    return Story(session.milestones, session.branch).lines(session.moment, unfolded)
+    return Chronicle(session.milestones, session.branch).lines(session.moment, unfolded)
 
 
 def texts(session):
@@ -208,8 +208,8 @@ def test_a_leader_that_leaves_has_committed_its_removal():
 
 
 def test_each_commit_of_a_change_of_the_members_has_a_line():
-    story = texts(board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3"))
-    assert {"S1 committed entry 2.", "S1 committed entry 3."} <= {*story}
+    chronicle = texts(board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3"))
+    assert {"S1 committed entry 2.", "S1 committed entry 3."} <= {*chronicle}
 
 
 def test_a_leader_that_leaves_is_no_part_of_the_majority():

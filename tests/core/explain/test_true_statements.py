@@ -1,4 +1,4 @@
-"""Tests that *Why*, the story and the sides say nothing that the run contradicts."""
+"""Tests that *Why*, the chronicle and the sides say nothing that the run contradicts."""
 
 from collections import Counter
 from random import Random
@@ -12,8 +12,8 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.explain.story_lines import lines, story
-from tests.core.session.stories import ELECTED, played
+from tests.core.explain.chronicle_lines import chronicle, lines
+from tests.core.session.sample_runs import ELECTED, played
 from tests.core.sim.whiteboards import FIGURE_8_C, WRITTEN, board
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
@@ -24,7 +24,7 @@ LED = STILL + "timeout S1\nrun 100ms\n"
 
 def test_a_restarted_leader_is_not_said_to_have_left_its_entry_uncommitted():
     script = LED + "request b=1 to S1\nrun 200ms\ncrash S1\nrestart S1\ntimeout S1\nrun 200ms"
-    assert "is committed" in story(script)[-1]
+    assert "is committed" in chronicle(script)[-1]
 
 
 @pytest.mark.parametrize("fault", ["crash S3\ncrash S4\ncrash S5", "partition S1 S2"])
@@ -35,7 +35,7 @@ def test_candidates_without_a_majority_of_voters_are_no_split_vote(fault):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(40, 2000)))
-def test_the_story_counts_each_vote_that_was_refused_for_the_log(seed):
+def test_the_chronicle_counts_each_vote_that_was_refused_for_the_log(seed):
     session = played(random_scenario(Random(seed)) + "\nheal\nrun 300ms")
     refused = Counter(
         f"S{record.event.flight.source}"
@@ -50,9 +50,9 @@ def test_the_story_counts_each_vote_that_was_refused_for_the_log(seed):
     assert told == refused
 
 
-def test_the_story_keeps_the_retry_of_a_lost_command():
+def test_the_chronicle_keeps_the_retry_of_a_lost_command():
     lost = "partition S1\nrequest b=1 to S1\ntimeout S2\nrun 100ms\nheal\nrun 2s\n"
-    told = story(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
+    told = chronicle(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
     verbs = [text.split()[1] for text in told if "b=1" in text]
     assert verbs[:5] == ["sent", "appended", "overwrote", "sent", "appended"]
     assert verbs[5:] == ["copied", "copied", "committed", "got"]

@@ -1,4 +1,4 @@
-"""Tests that captions, *Why*, the story and the sides agree about learners, pre-votes and changed quorums."""
+"""Tests that captions, *Why*, the chronicle and the sides agree about learners, pre-votes and changed quorums."""
 
 import pytest
 
@@ -16,9 +16,9 @@ from raftviz.raft.extensions.reasons import ASK_PRE_VOTES, COUNT_PRE_VOTE
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.panels.selection.cluster_model import inspect_cluster
 from raftviz.ui.stage.model.state import stage_state
+from tests.core.explain.chronicle_lines import lines
 from tests.core.explain.moments import first, moments
-from tests.core.explain.story_lines import lines
-from tests.core.session.stories import played
+from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import board, sentence
 from tests.core.sim.worlds import do, flights, led_by, run
 
@@ -123,14 +123,14 @@ def test_selection_misses_no_majority_that_the_rule_does_not_need():
     assert "majority" not in str(inspect_cluster(session.moment, ()).rows[0])
 
 
-def test_the_story_names_a_promotion():
+def test_the_chronicle_names_a_promotion():
     assert any("promote S4" in str(line.text) for line in lines(led("4 members=3", PROMOTION)))
 
 
 @pytest.mark.parametrize(
     "actions", [PROMOTION, f"{PROMOTION}; members S1 S2 S3; run 100ms", "learners S3; run 200ms"]
 )
-def test_the_story_does_not_repeat_a_list_of_members(actions):
+def test_the_chronicle_does_not_repeat_a_list_of_members(actions):
     texts = [str(line.text) for line in lines(led("4 members=3", actions))]
     assert sum("without a vote" in text for text in texts) == 1
 

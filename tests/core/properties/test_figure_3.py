@@ -67,7 +67,7 @@ def starting(logs: Mapping[int, tuple[int, tuple[int, ...]]]) -> dict[int, Persi
     return {n: Persistent(term, 0, Log.of_terms(*terms)) for n, (term, terms) in logs.items()}
 
 
-Story = Callable[[Rules], Watched]
+Script = Callable[[Rules], Watched]
 
 
 def two_candidates_of_a_term(rules: Rules) -> Watched:
@@ -213,7 +213,7 @@ AT_ONCE = with_rule(
 NO_DISK = with_rule(must_persist=lambda before, after: False)
 NO_CHECK = with_rule(entries_match=lambda log, index, term: True)
 
-VIOLATIONS: list[tuple[Property, Rules, Story]] = [
+VIOLATIONS: list[tuple[Property, Rules, Script]] = [
     (ELECTION_SAFETY, ANY_VOTE, two_candidates_of_a_term),
     (ELECTION_SAFETY, NO_DISK, a_voter_crashes),
     (LOG_MATCHING, ANY_VOTE, two_leaders_of_a_term_append),
@@ -226,24 +226,26 @@ VIOLATIONS: list[tuple[Property, Rules, Story]] = [
     (STATE_MACHINE_SAFETY, AT_ONCE, a_follower_stores_an_entry_that_is_then_replaced),
 ]
 
-IDS = [f"{violated.name}-{story.__name__}" for violated, _, story in VIOLATIONS]
+IDS = [f"{violated.name}-{script.__name__}" for violated, _, script in VIOLATIONS]
 
 
-@pytest.mark.parametrize(("violated", "rules", "story"), VIOLATIONS, ids=IDS)
-def test_a_variant_violates_its_property(violated: Property, rules: Rules, story: Story) -> None:
-    assert violated in story(rules).violated()
+@pytest.mark.parametrize(("violated", "rules", "script"), VIOLATIONS, ids=IDS)
+def test_a_variant_violates_its_property(violated: Property, rules: Rules, script: Script) -> None:
+    assert violated in script(rules).violated()
 
 
-@pytest.mark.parametrize(("violated", "rules", "story"), VIOLATIONS, ids=IDS)
-def test_the_algorithm_violates_no_property(violated: Property, rules: Rules, story: Story) -> None:
-    assert story(RULES).violated() == []
-
-
-@pytest.mark.parametrize(("violated", "rules", "story"), VIOLATIONS, ids=IDS)
-def test_a_violation_names_servers_time_and_reason(
-    violated: Property, rules: Rules, story: Story
+@pytest.mark.parametrize(("violated", "rules", "script"), VIOLATIONS, ids=IDS)
+def test_the_algorithm_violates_no_property(
+    violated: Property, rules: Rules, script: Script
 ) -> None:
-    it = story(rules)
+    assert script(RULES).violated() == []
+
+
+@pytest.mark.parametrize(("violated", "rules", "script"), VIOLATIONS, ids=IDS)
+def test_a_violation_names_servers_time_and_reason(
+    violated: Property, rules: Rules, script: Script
+) -> None:
+    it = script(rules)
     violation = it.first(violated)
     record = it.world.branch[violation.event]
     assert record.time_us == violation.time_us
@@ -252,11 +254,11 @@ def test_a_violation_names_servers_time_and_reason(
     assert violation.explanation.endswith(".")
 
 
-@pytest.mark.parametrize(("violated", "rules", "story"), VIOLATIONS, ids=IDS)
+@pytest.mark.parametrize(("violated", "rules", "script"), VIOLATIONS, ids=IDS)
 def test_a_violation_names_the_event_that_it_contradicts(
-    violated: Property, rules: Rules, story: Story
+    violated: Property, rules: Rules, script: Script
 ) -> None:
-    it = story(rules)
+    it = script(rules)
     violation = it.first(violated)
     assert violation.earlier < violation.event
     if violation.earlier >= 0:
@@ -265,9 +267,9 @@ def test_a_violation_names_the_event_that_it_contradicts(
 
 
 def test_a_violation_in_an_initial_log_names_the_event_of_the_leader() -> None:
-    story = an_append_after_a_conflicting_entry(NO_CHECK)
-    violation = story.first(LOG_MATCHING)
-    assert story.world.branch[violation.earlier].part == 1
+    script = an_append_after_a_conflicting_entry(NO_CHECK)
+    violation = script.first(LOG_MATCHING)
+    assert script.world.branch[violation.earlier].part == 1
     assert violation.index == 3
 
 

@@ -12,11 +12,11 @@ from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES as BOOK
 from raftviz.core.reference.variant_pages import (
     GROUPS,
+    description_parts,
     falls_words,
     groups,
     safety_verdict,
     sources_of,
-    story_of,
 )
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedViolation
@@ -51,7 +51,7 @@ def test_the_texts_of_a_variant_page_are_sentences(name: str) -> None:
     variant = VARIANTS[name]
 
     assert raft_sentence(name).endswith(".")
-    for words in story_of(variant):
+    for words in description_parts(variant):
         assert words.endswith((".", "”"))
         assert len(words) > 40
         assert "  " not in words

@@ -237,7 +237,7 @@ def test_the_table_of_speeds_equals_the_speeds_of_the_window(run):
         assert speed * 1e6 == pytest.approx(speed_at(time_us, limits.around(time_us)))
 
 
-STORY = """raft 1
+SCRIPT = """raft 1
 cluster 3 seed=1 {settings}
 timeout S1
 until leader == S1 within 9s
@@ -264,8 +264,8 @@ run 1s
     "settings",
     ["", "latency=0.5..1ms", "latency=30..40ms", "heartbeat=500ms election_timeout=2000..3000ms"],
 )
-def test_each_moment_of_a_story_takes_a_second(settings: str) -> None:
-    session = Session.of_scenario(parse_scenario(STORY.format(settings=settings)))
+def test_each_moment_of_a_script_takes_a_second(settings: str) -> None:
+    session = Session.of_scenario(parse_scenario(SCRIPT.format(settings=settings)))
     branch, motion = session.branch, motion_us(session.history.settings)
     times = [*frame_times(session, 0, session.end_of(branch), FRAME_S)]
     periods: dict[object, list[tuple[float, float]]] = {}

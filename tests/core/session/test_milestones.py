@@ -15,7 +15,14 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Options
-from tests.core.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped, told_kinds
+from tests.core.session.sample_runs import (
+    ELECTED,
+    OVERWRITTEN,
+    TRAFFIC,
+    played,
+    shipped,
+    told_kinds,
+)
 
 
 def first(session, kind):

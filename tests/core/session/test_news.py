@@ -14,7 +14,7 @@ from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.units import ms
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, play
 
-STORIES = [
+SCRIPTS = [
     ("crash S1", ""),
     ("crash S1", "pre_vote=on"),
     ("crash S2; request x=1 to S3", ""),
@@ -58,24 +58,24 @@ def test_an_uncontested_election_takes_at_most_eight_steps(before):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
-@pytest.mark.parametrize("story", STORIES)
+@pytest.mark.parametrize("script", SCRIPTS)
 class TestStops:
-    def test_each_message_that_changes_a_server_is_in_flight_at_a_stop(self, story, seed):
-        session = led(*story, seed)
+    def test_each_message_that_changes_a_server_is_in_flight_at_a_stop(self, script, seed):
+        session = led(*script, seed)
         moments = stops(session)
         seen = {flight for moment in moments for flight in moment.state.flights}
         for record in session.branch.records(moments[0].count):
             if isinstance(record.event, Delivered) and record.event.flight.id not in seen:
                 assert shown_state(record.before.server) == shown_state(record.after.server)
 
-    def test_steps_back_visit_the_same_stops(self, story, seed):
-        session = led(*story, seed)
+    def test_steps_back_visit_the_same_stops(self, script, seed):
+        session = led(*script, seed)
         for moment in reversed(stops(session)):
             assert session.count == moment.count
             session.step_whole(back=True)
 
-    def test_the_sentences_keep_the_order_of_the_events(self, story, seed):
-        session, told = led(*story, seed), []
+    def test_the_sentences_keep_the_order_of_the_events(self, script, seed):
+        session, told = led(*script, seed), []
         while go_on(session):
             told.append(session.told_moment.count)
         assert told == sorted({*told})

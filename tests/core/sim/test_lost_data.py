@@ -101,7 +101,7 @@ def test_a_recording_contains_the_backup_and_the_loss(loss):
     assert_same_histories(read_history(write_recording(history)), history)
 
 
-def test_the_story_tells_the_action_that_deleted_the_entries():
+def test_the_chronicle_tells_the_action_that_deleted_the_entries():
     world = watched_with_leader(3).world
     do(world, "crash S3", "wipe S3")
     assert (

@@ -17,7 +17,7 @@ from raftviz.core.sim.history import History
 from raftviz.core.sim.proven_rules import proof_at
 from raftviz.core.sim.units import ms
 from raftviz.system.input_errors import ScriptError
-from raftviz.tools.experiments.stories import read_story
+from raftviz.tools.experiments.studies import read_study
 from raftviz.tools.experiments.sweep import scenario_at
 from tests.core.sim.move_campaign import reopened
 from tests.core.sim.whiteboards import board
@@ -156,7 +156,7 @@ def test_a_stale_read_with_a_lease_is_blamed_on_a_clock_after_the_cluster_has_gr
 
 
 def test_a_slider_can_change_a_setting_of_a_new_server() -> None:
-    story = read_story("raft 1\ncluster 3\nslider disk 5ms,50ms for S4\nrun 1ms\nnew-server")
-    session = Session.of_scenario(scenario_at(story, (1,)))
+    study = read_study("raft 1\ncluster 3\nslider disk 5ms,50ms for S4\nrun 1ms\nnew-server")
+    session = Session.of_scenario(scenario_at(study, (1,)))
     session.go_to_end()
     assert badges_at(session.moment)[4] == ("disk 50 ms",)

@@ -6,7 +6,7 @@ from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.reading.log_file import UnknownLogError, find_pattern
 from raftviz.extras.report.reading.log_source import LogSource
 from raftviz.extras.report.sentences.event_sentences import HOW
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_accounts import account_of
 from tests.extras.report.patterns.line_facts import KAFKA, META, facts_of
 from tests.extras.report.sample_logs import _patterns, _result, opened
 
@@ -17,13 +17,13 @@ FAILS = 'raft: failed to heartbeat to: peer=b:8300 error="{}"'.format
 STARTS = ["==> Starting Consul agent...", "raft: initial configuration: index=0 servers=[]"]
 
 
-def story(folder, *texts):
+def account(folder, *texts):
     lines = (f"2026-01-06T10:00:{2 * at:02}.000Z [WARN] {text}" for at, text in enumerate(texts))
-    return story_of(folder, "hashicorp-raft", *lines)
+    return account_of(folder, "hashicorp-raft", *lines)
 
 
 def problem(folder, *texts):
-    (found,) = LogReport(story(folder, *texts)).problems()
+    (found,) = LogReport(account(folder, *texts)).problems()
     return found.text
 
 
@@ -78,14 +78,14 @@ def test_a_value_whose_end_is_missing_is_unknown(program, line, key):
 
 
 def test_the_first_digits_of_a_term_at_the_end_are_no_term(tmp_path):
-    assert [election.term for election in story(tmp_path, ASKS + "571", ASKS + "57").elections] == [
-        571
-    ]
+    assert [
+        election.term for election in account(tmp_path, ASKS + "571", ASKS + "57").elections
+    ] == [571]
 
 
 @pytest.mark.parametrize("cut", ["bet", "10.0."])
 def test_the_beginning_of_a_name_at_the_end_is_no_leader(tmp_path, cut):
-    assert len(story(tmp_path, FOLLOWS + "beta:8300", FOLLOWS + cut).leaderships) == 1
+    assert len(account(tmp_path, FOLLOWS + "beta:8300", FOLLOWS + cut).leaderships) == 1
 
 
 @pytest.mark.parametrize(
@@ -93,11 +93,11 @@ def test_the_beginning_of_a_name_at_the_end_is_no_leader(tmp_path, cut):
 )
 def test_a_line_of_the_program_shows_that_its_leader_is_gone(tmp_path, text):
     elected = LEADS if "lost" in text else "consul: New leader elected: b"
-    assert story(tmp_path, elected, text).state.leader is None
+    assert account(tmp_path, elected, text).state.leader is None
 
 
 def test_a_crash_in_an_excerpt_is_a_guess(tmp_path):
-    events = story(tmp_path, *STARTS, LEADS, *STARTS).events
+    events = account(tmp_path, *STARTS, LEADS, *STARTS).events
     assert [event.basis for event in events if event.kind == "crashed"] == ["guess"]
 
 
@@ -119,7 +119,7 @@ def test_a_line_does_not_say_what_it_only_resembles(program, line, key):
 
 
 def test_a_report_on_nats_says_which_group_it_covers(tmp_path):
-    report = LogReport(story_of(tmp_path, "nats", META + "Starting campaign"))
+    report = LogReport(account_of(tmp_path, "nats", META + "Starting campaign"))
     assert _patterns()["nats"].scope in " ".join(report.caveats())
 
 
@@ -133,23 +133,23 @@ def test_a_log_about_a_stream_of_nats_is_refused_with_the_cause(tmp_path):
 
 def test_a_part_of_rqlite_is_no_server(tmp_path):
     line = "[raft] 2026/01/06 10:00:01 [INFO]  election won: term=3 tally=2"
-    found = story_of(tmp_path, "hashicorp-raft", line)
+    found = account_of(tmp_path, "hashicorp-raft", line)
     assert (found.name(found.state.leader.leader), found.has_dates) == ("one", True)
 
 
 def test_a_timeout_in_the_first_line_is_the_cause_of_an_election(tmp_path):
     timeout = "raft: Election timeout reached, restarting election"
-    assert story(tmp_path, timeout, ASKS + "5").elections[0].kind == "timeout"
+    assert account(tmp_path, timeout, ASKS + "5").elections[0].kind == "timeout"
 
 
 def test_a_leader_that_learns_of_a_newer_term_is_no_leader(tmp_path):
     newer = 'raft: peer has newer term, stopping replication: peer="{Voter b b:8300}"'
-    assert story(tmp_path, LEADS, newer).state.leader is None
+    assert account(tmp_path, LEADS, newer).state.leader is None
 
 
 def test_a_row_copied_from_kibana_has_the_time_of_its_line(tmp_path):
     line = f"Jan 6, 2026 @ 12:00:01.000\t2026-01-06T10:00:01.000Z [INFO]  {LEADS}"
-    assert story_of(tmp_path, "hashicorp-raft", line).has_dates
+    assert account_of(tmp_path, "hashicorp-raft", line).has_dates
 
 
 UNNAMED_ROLES = [
@@ -175,7 +175,7 @@ def test_a_panic_is_reported_if_the_roles_fit_no_single_server(tmp_path, others)
     ],
 )
 def test_an_excerpt_that_begins_with_the_loss_of_the_role_tells_it(tmp_path, program, line):
-    (told,) = LogReport(story_of(tmp_path, program, line)).sentences()
+    (told,) = LogReport(account_of(tmp_path, program, line)).sentences()
     assert "lost the role" in told.text
 
 

@@ -5,7 +5,7 @@ import pytest
 from raftviz.extras.report.log_choice import known_programs
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.sentences.advice import LEVEL_HIDES
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_accounts import account_of
 from tests.extras.report.sample_logs import _patterns
 
 
@@ -16,14 +16,14 @@ from tests.extras.report.sample_logs import _patterns
 def test_a_state_of_kafka_without_a_leader_does_not_end_an_outage(tmp_path, state):
     line = "[2026-01-06 10:00:0{},000] INFO [RaftManager id=1] Completed transition to {}".format
     lines = line(1, "CandidateState(localId=1, epoch=7, retries=1)"), line(2, state)
-    (outage,) = story_of(tmp_path, "kafka-kraft", *lines).outages
+    (outage,) = account_of(tmp_path, "kafka-kraft", *lines).outages
     assert (outage.first.line, outage.end) == (1, None)
 
 
 @pytest.mark.parametrize(("level", "hides"), [("DEBUG", False), ("INFO", False), ("WARN", True)])
 def test_only_a_log_without_detailed_lines_can_have_the_wrong_level(tmp_path, level, hides):
     line = f"2026-01-06T10:00:01.000Z [{level}] raft: failed to contact: server-id=b time=2s"
-    advice = LogReport(story_of(tmp_path, "hashicorp-raft", line)).advice()
+    advice = LogReport(account_of(tmp_path, "hashicorp-raft", line)).advice()
     assert any(sentence.startswith(LEVEL_HIDES.split("{}")[0]) for sentence in advice) == hides
 
 
@@ -43,12 +43,12 @@ JUST_WON = [
 
 
 def test_a_time_of_day_is_read_without_a_date(tmp_path):
-    story = story_of(tmp_path, "hashicorp-raft", *JUST_WON)
-    assert story.end_us - story.start_us == 300_000
+    account = account_of(tmp_path, "hashicorp-raft", *JUST_WON)
+    assert account.end_us - account.start_us == 300_000
 
 
 def test_the_silence_of_a_server_that_has_just_won_is_no_sign_of_an_outage(tmp_path):
-    report = LogReport(story_of(tmp_path, "hashicorp-raft", *JUST_WON))
+    report = LogReport(account_of(tmp_path, "hashicorp-raft", *JUST_WON))
     assert "whole cluster" not in " ".join(report.as_text())
 
 
@@ -56,9 +56,9 @@ def test_the_list_of_programs_says_which_part_of_nats_is_read():
     assert f"({_patterns()['nats'].scope})" in known_programs()
 
 
-def old_etcd_story(folder, *texts):
+def old_etcd_account(folder, *texts):
     lines = (f"2020-03-02 09:00:0{at}.000000 I | {text}" for at, text in enumerate(texts))
-    return story_of(folder, "etcd", *lines)
+    return account_of(folder, "etcd", *lines)
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,7 @@ def test_a_candidate_of_etcd_loses_when_a_majority_refuses(tally, has_lost):
 
 
 def test_a_rejection_in_etcd_shows_a_candidacy_that_the_next_role_ends(tmp_path):
-    (election,) = old_etcd_story(
+    (election,) = old_etcd_account(
         tmp_path,
         "raft: a1 received vote rejection from b2 at term 4",
         "raft: a1 became follower at term 4",
@@ -85,7 +85,7 @@ def test_a_rejection_in_etcd_shows_a_candidacy_that_the_next_role_ends(tmp_path)
 
 
 def test_an_active_connection_of_old_etcd_ends_its_failure(tmp_path):
-    (event,) = old_etcd_story(
+    (event,) = old_etcd_account(
         tmp_path,
         "raft: a1 became follower at term 4",
         "rafthttp: failed to read c3 on stream Message (unexpected EOF)",

@@ -5,7 +5,7 @@ import inspect
 import pytest
 
 from raftviz.core.explain.receipts import receipts_at
-from raftviz.core.reference.variant_pages import sources_of, story_of
+from raftviz.core.reference.variant_pages import description_parts, sources_of
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader
@@ -135,7 +135,7 @@ def test_an_entry_that_stays_after_a_conflict_lets_an_outdated_server_win():
 def test_an_alternative_has_its_code_and_rafts_sentence(name):
     variant = variant_named(name)
     assert sources_of(variant)[1].text.startswith(f"def {name}(")
-    assert story_of(variant)[0].endswith(".")
+    assert description_parts(variant)[0].endswith(".")
 
 
 def test_an_early_ticket_names_its_seat():

@@ -2,7 +2,7 @@
 
 from textwrap import indent
 
-STORY = """cluster 3 seed=1 machine=seats latency=20ms disk=0ms heartbeat=600ms election_timeout=2s..3s
+STUDY = """cluster 3 seed=1 machine=seats latency=20ms disk=0ms heartbeat=600ms election_timeout=2s..3s
 slider pipeline 1..3 "requests on the way"
 slider max_entries 1..3 "entries in a request"
 show 100..300ms
@@ -16,7 +16,7 @@ LINE = 10
 """The line of the directive in ``lesson_text``."""
 
 
-def lesson_text(lines: str = STORY + GOAL, sentence: str = "Be fast.", after: str = "") -> str:
+def lesson_text(lines: str = STUDY + GOAL, sentence: str = "Be fast.", after: str = "") -> str:
     return (
         "---\ntitle: Rush\nseed: 1\n---\n\n# The sale opens\n\nAll book at once.\n\n"
         f"```{{sliders}} {sentence}\n{lines}```\n\n{after}\nBatching saves requests.\n\n"
@@ -24,6 +24,6 @@ def lesson_text(lines: str = STORY + GOAL, sentence: str = "Be fast.", after: st
     )
 
 
-def plan_text(lines: str = STORY) -> str:
+def plan_text(lines: str = STUDY) -> str:
     sliders = indent(f"```{{sliders}} Be fast.\n{lines}```\n", "  ")
     return f"---\ntitle: Class\n---\n\n- 3 min: **The rush**\n\n{sliders}\n- 1 min: The end\n"

@@ -6,14 +6,14 @@ from raftviz.teaching.lessons.catalog import LessonFile
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from tests.course import shipped_lessons
 
-STORY = [found for found in shipped_lessons() if 1 <= lesson_numbers().get(found.name, 0) <= 12]
+COURSE = [found for found in shipped_lessons() if 1 <= lesson_numbers().get(found.name, 0) <= 12]
 
 
-def test_the_story_has_twelve_lessons() -> None:
-    assert len(STORY) == 12
+def test_the_course_has_twelve_lessons() -> None:
+    assert len(COURSE) == 12
 
 
-@pytest.mark.parametrize("found", STORY, ids=lambda found: found.name)
+@pytest.mark.parametrize("found", COURSE, ids=lambda found: found.name)
 def test_at_most_a_quarter_of_the_steps_begin_a_new_scene(found: LessonFile) -> None:
     assert found.lesson is not None
     steps = found.lesson.steps

@@ -19,8 +19,8 @@ from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION
-from raftviz.tools.experiments import stories
-from tests.teaching.lessons.slider_lessons import GOAL, LINE, STORY, lesson_text, plan_text
+from raftviz.tools.experiments import studies
+from tests.teaching.lessons.slider_lessons import GOAL, LINE, STUDY, lesson_text, plan_text
 
 CRASH = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
 
@@ -35,15 +35,15 @@ def slide_of(lines):
     return result_of(preparing(read_plan(plan_text(lines).encode()).slides[0], None, ()))
 
 
-def test_a_lesson_replaces_the_sliders_of_a_ready_story():
+def test_a_lesson_replaces_the_sliders_of_a_ready_study():
     lesson = read_lesson(lesson_text("Story: Pipelining\nslider pipeline 1 4\n"), "rush")
-    assert [slider.values for slider in lesson.steps[0].story.sliders] == [("1", "4")]
+    assert [slider.values for slider in lesson.steps[0].study.sliders] == [("1", "4")]
 
 
 def test_sliders_without_a_goal_are_no_task():
-    step = LessonRun(read_lesson(lesson_text(STORY), "rush")).current
+    step = LessonRun(read_lesson(lesson_text(STUDY), "rush")).current
     assert step.is_done
-    assert step.story
+    assert step.study
 
 
 @pytest.mark.parametrize(
@@ -55,7 +55,7 @@ def test_sliders_without_a_goal_are_no_task():
         (lesson_text("story pipelining\nslider pipelin 1..8\n"), 2, "pipelin"),
         (lesson_text("cluster 3\nslider pipeline 1..2\ncrsh S1\n"), 3, "crsh"),
         (lesson_text(sentence=""), 0, "sentence"),
-        (lesson_text(STORY + "prepare 1 1\n" * 9), 0, "at most"),
+        (lesson_text(STUDY + "prepare 1 1\n" * 9), 0, "at most"),
         (lesson_text("story pipelining\n", after=CRASH), 4, "another step"),
     ],
     ids=["empty", "no slider", "file", "setting", "action", "sentence", "positions", "hidden task"],
@@ -71,8 +71,8 @@ def test_an_error_names_its_line_and_its_cause(text, offset, words):
     [(GOAL, []), ("goal requests < 1\n", [NO_SOLUTION]), ("goal requests < 99\n", [MET_AT_START])],
 )
 def test_the_check_tries_the_goal_of_lessons_and_plans(goal, sentences):
-    of_lesson = check_lesson(lambda _: read_lesson(lesson_text(STORY + goal), "rush"), set())
-    for faults in (of_lesson, check_plan(plan_text(STORY + goal).encode(), set())):
+    of_lesson = check_lesson(lambda _: read_lesson(lesson_text(STUDY + goal), "rush"), set())
+    for faults in (of_lesson, check_plan(plan_text(STUDY + goal).encode(), set())):
         assert [fault.sentence for fault in faults] == sentences
 
 
@@ -80,7 +80,7 @@ def test_sliders_wait_for_a_task_that_needs_the_stage():
     run = LessonRun(
         read_lesson(lesson_text().replace("```{sliders}", CRASH + "```{sliders}"), "rush")
     )
-    assert run.current.story is None
+    assert run.current.study is None
     run.solve(run.current.step)
     assert run.current.is_done
 
@@ -103,19 +103,19 @@ def test_another_sentence_keeps_the_edition():
 
 @pytest.mark.parametrize("goal", ["", GOAL])
 def test_a_slide_has_one_page_for_each_prepared_position(goal):
-    pages = result_of(stop_pages("The rush", slide_of(STORY + goal)))
+    pages = result_of(stop_pages("The rush", slide_of(STUDY + goal)))
     assert [page.result.positions for page in pages] == [(0, 0), (2, 0), (0, 2)]
 
 
 def test_the_text_of_a_slide_stays_while_its_sliders_move():
-    slide = slide_of(STORY)
+    slide = slide_of(STUDY)
     assert [slide_text(slide, stop).sentence for stop in slide.stops] == ["Be fast."] * 3
 
 
 @pytest.mark.usefixtures("shipped")
-def test_points_in_shipped_lessons_depend_on_no_ready_story(monkeypatch):
-    """An assignment contains only the lesson, and a later release can change a ready story."""
-    monkeypatch.setattr(stories, "shipped_stories", dict)
+def test_points_in_shipped_lessons_depend_on_no_ready_study(monkeypatch):
+    """An assignment contains only the lesson, and a later release can change a ready study."""
+    monkeypatch.setattr(studies, "shipped_studies", dict)
     for summary in shipped_summaries():
         if "{sliders}" in (text := summary.path.read_text(encoding="utf-8")):
-            assert any(step.story for step in read_lesson(text, summary.name).steps)
+            assert any(step.study for step in read_lesson(text, summary.name).steps)

@@ -1,4 +1,4 @@
-"""Tests of running stories."""
+"""Tests of running studies."""
 
 import attrs
 import pytest
@@ -6,37 +6,37 @@ import pytest
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.system.generators import result_of
 from raftviz.tools.experiments.measures import NO_CLIENT
-from raftviz.tools.experiments.stories import (
-    read_story,
-    shipped_stories,
-    shipped_story,
-    typical_story,
+from raftviz.tools.experiments.studies import (
+    read_study,
+    shipped_studies,
+    shipped_study,
+    typical_study,
     with_lines,
 )
-from raftviz.tools.experiments.sweep import curve_steps, run_story, running_story
+from raftviz.tools.experiments.sweep import curve_steps, run_study, running_study
 from tests.tools.experiments.trace_counts import count_trace
 
 START = "raft 1\ncluster 3\nslider latency 10ms 400ms\ntimeout S1\n"
 
 
 def prepared_values(name: str, measure: str) -> list[int | None]:
-    story = shipped_story(name)
-    return [run_story(story, positions).numbers.values[measure] for positions in story.prepared]
+    study = shipped_study(name)
+    return [run_study(study, positions).numbers.values[measure] for positions in study.prepared]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", shipped_stories())
+@pytest.mark.parametrize("name", shipped_studies())
 def test_each_number_equals_the_count_in_the_trace(name: str) -> None:
-    story = shipped_story(name)
-    for positions in story.prepared:
-        result = run_story(story, positions)
-        counted = count_trace(recording_lines(result.history), story.start_us, story.end_us)
+    study = shipped_study(name)
+    for positions in study.prepared:
+        result = run_study(study, positions)
+        counted = count_trace(recording_lines(result.history), study.start_us, study.end_us)
         assert result.numbers.values == counted
         assert not result.notes
 
 
-def test_five_stories_say_what_they_leave_out() -> None:
-    assert sum(bool(shipped_story(name).omits) for name in shipped_stories()) == 5
+def test_five_studies_say_what_they_leave_out() -> None:
+    assert sum(bool(shipped_study(name).omits) for name in shipped_studies()) == 5
 
 
 def test_pipelining_saves_time_and_batching_also_saves_requests() -> None:
@@ -45,9 +45,9 @@ def test_pipelining_saves_time_and_batching_also_saves_requests() -> None:
 
 
 def test_elections_begin_to_fail_when_the_round_trip_exceeds_the_shortest_timeout() -> None:
-    story = shipped_story("latency")
-    for position, latency_ms in enumerate(story.sliders[0].numbers):
-        timeouts = run_story(story, (position, 0)).numbers.values["timeouts"]
+    study = shipped_study("latency")
+    for position, latency_ms in enumerate(study.sliders[0].numbers):
+        timeouts = run_study(study, (position, 0)).numbers.values["timeouts"]
         assert bool(timeouts) == (2 * latency_ms > 150)
 
 
@@ -64,17 +64,17 @@ def test_only_the_slow_disk_of_the_leader_delays_tickets() -> None:
 
 
 def test_goal_needs_all_its_limits() -> None:
-    story = with_lines(shipped_story("pipelining"), [(1, "goal tickets<=150 ms and requests <= 6")])
-    assert [run_story(story, at).meets_goal for at in story.prepared] == [False, False, True]
+    study = with_lines(shipped_study("pipelining"), [(1, "goal tickets<=150 ms and requests <= 6")])
+    assert [run_study(study, at).meets_goal for at in study.prepared] == [False, False, True]
 
 
 def test_run_without_a_leader_says_so() -> None:
-    story = read_story(START + "show 0..2s\nmeasure leader")
-    assert run_story(story, (1,)).headline == "No leader after 2 s"
+    study = read_study(START + "show 0..2s\nmeasure leader")
+    assert run_study(study, (1,)).headline == "No leader after 2 s"
 
 
 def test_endless_run_stops_at_the_limit_of_events() -> None:
-    result = result_of(running_story(read_story(START + "run 1000s"), (0,), most=500))
+    result = result_of(running_study(read_study(START + "run 1000s"), (0,), most=500))
     assert result.has_stopped
     assert len(result.branch) < 1_000
     assert "500 events" in result.notes[-1]
@@ -89,60 +89,60 @@ def test_endless_run_stops_at_the_limit_of_events() -> None:
     ],
 )
 def test_result_names_an_action_that_no_longer_applies(lines: str) -> None:
-    story = read_story(START + lines)
-    assert not run_story(story, (0,)).notes
-    assert any("crash leader" in note for note in run_story(story, (1,)).notes)
+    study = read_study(START + lines)
+    assert not run_study(study, (0,)).notes
+    assert any("crash leader" in note for note in run_study(study, (1,)).notes)
 
 
 def test_result_names_an_action_that_overrides_the_slider() -> None:
-    [note] = run_story(read_story(START + "latency 5ms"), (0,)).notes
+    [note] = run_study(read_study(START + "latency 5ms"), (0,)).notes
     assert "latency 5ms" in note
 
 
 def test_result_names_the_measured_branch() -> None:
-    [note] = run_story(read_story(START + 'bookmark "b"\nbranch "other" from "b"'), (0,)).notes
+    [note] = run_study(read_study(START + 'bookmark "b"\nbranch "other" from "b"'), (0,)).notes
     assert "other" in note
 
 
 def test_curve_summarizes_the_runs_of_all_seeds() -> None:
-    story = attrs.evolve(shipped_story("pre-vote"), seeds=3)
-    *_, (point, _) = filter(None, curve_steps(story, story.start))
-    times = [run_story(story, (0,), seed).numbers.values["leaderless"] or 0 for seed in (1, 2, 3)]
+    study = attrs.evolve(shipped_study("pre-vote"), seeds=3)
+    *_, (point, _) = filter(None, curve_steps(study, study.start))
+    times = [run_study(study, (0,), seed).numbers.values["leaderless"] or 0 for seed in (1, 2, 3)]
     assert [point.low, point.median, point.high] == sorted(time / 1000 for time in times)
 
 
 def test_curve_counts_unfinished_runs_with_the_whole_time() -> None:
-    story = read_story(START + "show 0..500ms\nmeasure leader\nseeds 2")
-    *_, curve = filter(None, curve_steps(story, story.start))
+    study = read_study(START + "show 0..500ms\nmeasure leader\nseeds 2")
+    *_, curve = filter(None, curve_steps(study, study.start))
     assert [(point.median, point.unfinished) for point in curve][1] == (500, 2)
 
 
 def test_headline_says_that_no_leader_lasted() -> None:
-    result = run_story(shipped_story("latency"), (8, 0))
+    result = run_study(shipped_study("latency"), (8, 0))
     assert result.headline == "No leader lasted, although 3 terms had one"
 
 
 def test_timeouts_of_several_candidates_name_their_terms() -> None:
-    numbers = run_story(shipped_story("split-votes"), (0,)).numbers
+    numbers = run_study(shipped_study("split-votes"), (0,)).numbers
     assert numbers.sentence("timeouts").startswith("In 12 terms, candidates timed out 48 times")
 
 
 def test_curve_counts_a_run_with_too_many_events_with_the_whole_time() -> None:
-    story = read_story(START + "loss 100%\nshow 0..100s\nmeasure leaderless")
-    assert result_of(running_story(story, story.start, most=200)).curve_value == 100_000
+    study = read_study(START + "loss 100%\nshow 0..100s\nmeasure leaderless")
+    assert result_of(running_study(study, study.start, most=200)).curve_value == 100_000
 
 
 def test_no_response_is_missing_if_no_client_asked():
-    story = read_story("raft 1\ncluster 3\nmeasure wait\nrun 10ms")
-    assert run_story(story, ()).headline == NO_CLIENT
+    study = read_study("raft 1\ncluster 3\nmeasure wait\nrun 10ms")
+    assert run_study(study, ()).headline == NO_CLIENT
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", shipped_stories())
-def test_a_typical_story_stays_near_the_medians(name):
-    story = with_lines(typical_story(name), [(1, f"seeds {shipped_story(name).seeds or 3}")])
-    *_, points = curve_steps(story, story.start)
+@pytest.mark.parametrize("name", shipped_studies())
+def test_a_typical_study_stays_near_the_medians(name):
+    study = with_lines(typical_study(name), [(1, f"seeds {shipped_study(name).seeds or 3}")])
+    *_, points = curve_steps(study, study.start)
     for point in points:
-        shown = run_story(story, (point.position, *story.start[1:])).curve_value
+        shown = run_study(study, (point.position, *study.start[1:])).curve_value
         # Where some runs do not finish, the median itself varies widely.
         assert shown == pytest.approx(point.median, rel=0.3 if point.unfinished else 0.12)

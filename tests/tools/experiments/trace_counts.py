@@ -1,4 +1,4 @@
-"""Count the measures of a story in the JSON lines of a trace, without the code that stories use."""
+"""Count the measures of a study in the JSON lines of a trace, without the code that studies use."""
 
 import json
 from collections.abc import Iterable

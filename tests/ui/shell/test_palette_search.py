@@ -11,7 +11,7 @@ from raftviz.core.analysis.clusters import position_at
 from raftviz.core.reference.questions import raft_questions
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lookup.passages import Passage
+from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette import dialog
@@ -45,12 +45,12 @@ def search(person: Person, typed: str) -> CommandPalette:
     return opened
 
 
-def choose(person: Person, typed: str, kind: str) -> Passage:
+def choose(person: Person, typed: str, kind: str) -> Article:
     opened = search(person, typed)
-    passage = next(passage for passage in opened.results if passage.kind == kind)
-    opened.rows.setCurrentItem(rows(opened)[opened.results.index(passage)])
+    article = next(article for article in opened.results if article.kind == kind)
+    opened.rows.setCurrentItem(rows(opened)[opened.results.index(article)])
     QTest.keyClick(opened.line, Qt.Key.Key_Return)
-    return passage
+    return article
 
 
 def finds_summary(person: Person) -> bool:
@@ -97,9 +97,9 @@ def test_enter_waits_for_the_texts(person: Person) -> None:
 
 
 def test_a_guide_opens_at_the_section(person: Person) -> None:
-    passage = choose(person, "answering a complaint", "Guide")
+    article = choose(person, "answering a complaint", "Guide")
     page = person.window.findChild(GuidesView).page
-    assert page.textCursor().block().text() == passage.title
+    assert page.textCursor().block().text() == article.title
 
 
 def test_sections_with_the_same_heading_name_their_guides(person: Person) -> None:
@@ -198,7 +198,7 @@ def test_commands_are_found_without_full_text_search(person: Person, monkeypatch
     def refuse() -> None:
         raise sqlite3.OperationalError
 
-    monkeypatch.setattr(dialog, "PassageIndex", refuse)
+    monkeypatch.setattr(dialog, "ArticleIndex", refuse)
     opened = search(person, "crash")
     assert opened.results
     assert opened.note.text() == dialog.ONLY_COMMANDS

@@ -7,9 +7,9 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.story import Story
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
@@ -40,7 +40,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.widget import Stage
-from tests.core.session.stories import shipped as played
+from tests.core.session.sample_runs import shipped as played
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.teaching.lessons.sample_lessons import start_lesson, watching
@@ -160,7 +160,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
         if "commit_index" not in state.details:
             tiles = (look for look in looks if isinstance(look, TileLook))
             yield from (look for look in tiles if look.commit != "hidden")
-        texts += [line.text for line in Story(session.milestones, moment.branch).lines(moment)]
+        texts += [line.text for line in Chronicle(session.milestones, moment.branch).lines(moment)]
         texts += tooltips(moment)
         texts += [
             str(cell_words(state, table, row, index))

@@ -28,7 +28,7 @@ from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import tallies_at
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
-from tests.core.session.stories import played
+from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import COMMITTED, board
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

@@ -6,7 +6,7 @@ import attrs
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.extras.check.report import Finding, Report
 from raftviz.extras.check.report_text import summary
 from raftviz.extras.check.window.dialog import TargetDialog
@@ -136,7 +136,7 @@ class CheckController(QObject):
 
     def show_effect(self, name: str) -> None:
         """Say what a variant can cause, and play the story of its verdict."""
-        verdict, effect = stored_verdict([name]), story_of(VARIANTS[name])[2]
+        verdict, effect = stored_verdict([name]), description_parts(VARIANTS[name])[2]
         if verdict is None or verdict.story is None:
             remark = "This mistake only slows the cluster down, so there is no run to play."
         else:

@@ -21,8 +21,8 @@ LEVEL_HIDES = (
 
 def advice(words: Wording) -> Iterator[str]:
     """Yield what to fetch next."""
-    story, log = words.story, words.story.log
-    removed = {event.server for event in story.events if event.kind == "removed"}
+    account, log = words.account, words.account.log
+    removed = {event.server for event in account.events if event.kind == "removed"}
     servers = [
         server
         for server in range(1, len(log.servers) + 1)
@@ -33,29 +33,32 @@ def advice(words: Wording) -> Iterator[str]:
         yield f"Fetch the {_logs(words, missing)}{_since(words, question, missing)}."
     elif len(servers) == 1:
         yield f"Fetch the logs of the other servers{_since(words, question, [])}, if the cluster has any."
-    if question and question.is_timed and not story.state.leader:
+    if question and question.is_timed and not account.state.leader:
         short = [
             server
             for server in servers
-            if server in story.last_lines and log.next_line_after(server, question.time_us) is None
+            if server in account.last_lines
+            and log.next_line_after(server, question.time_us) is None
         ]
         # The pieces of logs in one file can end anywhere.
-        if short := [server for server in short if story.last_lines[server].file != question.file]:
+        if short := [
+            server for server in short if account.last_lines[server].file != question.file
+        ]:
             since = _since(words, question, short)
             yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
     pattern = log.files[0].pattern
-    if pattern.fetch and not (story.shows_roles or story.elections or story.views):
+    if pattern.fetch and not (account.shows_roles or account.elections or account.views):
         yield pattern.fetch
     level = pattern.hiding_level
     detailed = {file.source.name for file in log.files if file.is_detailed}
     quiet = [
         server
-        for server, line in story.last_lines.items()
-        if server not in story.shows_roles and line.file not in detailed
+        for server, line in account.last_lines.items()
+        if server not in account.shows_roles and line.file not in detailed
     ]
     if level and quiet:
         yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
-    if not all(line.is_timed for line in story.last_lines.values()):
+    if not all(line.is_timed for line in account.last_lines.values()):
         yield "Fetch the logs with their times, to learn when each line was written."
 
 
@@ -63,14 +66,14 @@ def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> st
     """Return words about a time before the open question, and before the first trouble with some servers."""
     if not (question and question.is_timed):
         return ""
-    story, zone = words.story, " UTC" * words.is_utc
+    account, zone = words.account, " UTC" * words.is_utc
     troubles = [
         event
-        for event in story.events
+        for event in account.events
         if event.server in servers and event.kind not in _HARMLESS and event.first.is_timed
     ]
     first = min([question, *(event.first for event in troubles)], key=time_of)
-    silences = filter(None, (story.silences.longest([event]) for event in troubles))
+    silences = filter(None, (account.silences.longest([event]) for event in troubles))
     # The margin covers a short time without a response.
     starts = (
         silence.start_us for silence in silences if silence.start_us < first.time_us - _BEFORE_US
@@ -80,7 +83,7 @@ def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> st
     time_us -= time_us % US_PER_S
     if start_us == first.time_us or start_us // DAY_US == first.time_us // DAY_US:
         return f" from {words.clock(time_us, US_PER_S)}{zone} on"
-    if story.has_dates:
+    if account.has_dates:
         return f" from {moment(time_us):%b %d %H:%M:%S}{zone} on"
     length = limit_text(first.time_us - start_us + _BEFORE_US, is_upper=True)
     return f" from {length} before {words.time_of(first)}{zone} on"
@@ -93,10 +96,10 @@ def _logs(words: Wording, servers: list[int]) -> str:
 
 def _open_question(words: Wording) -> CitedLine | None:
     """Return the line with which the last trouble begins."""
-    story = words.story
-    if story.outages:
-        return story.outages[-1].first
-    if story.state.last and story.state.last.end:
-        return story.state.last.end
-    problems = (event for event in story.events if event.kind not in _HARMLESS)
+    account = words.account
+    if account.outages:
+        return account.outages[-1].first
+    if account.state.last and account.state.last.end:
+        return account.state.last.end
+    problems = (event for event in account.events if event.kind not in _HARMLESS)
     return next((event.first for event in problems), None)

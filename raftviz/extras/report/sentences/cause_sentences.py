@@ -38,16 +38,16 @@ class CauseSentences:
     """Writes the causes of outages and elections."""
 
     def __init__(self, words: Wording) -> None:
-        self._words, self._story, self._name = words, words.story, words.name
-        story = self._story
-        self._elections = {election.term: election for election in story.elections}
-        self._leaders = {leadership.term: leadership for leadership in story.leaderships}
-        views = sorted(story.views, key=lambda view: bool(view.last_leader))
+        self._words, self._account, self._name = words, words.account, words.name
+        account = self._account
+        self._elections = {election.term: election for election in account.elections}
+        self._leaders = {leadership.term: leadership for leadership in account.leaderships}
+        views = sorted(account.views, key=lambda view: bool(view.last_leader))
         self._asking = {(view.server, view.asked_term): view for view in views}
         """For each candidate and term, its view. A view that names the lost leader is preferred."""
         self._crashes = {
             event.last: event
-            for event in story.events
+            for event in account.events
             if event.kind == "crashed" and event.basis != "guess"
         }
 
@@ -79,13 +79,13 @@ class CauseSentences:
         text = LEADER_CRASHED if crash else _ENDINGS[old.why]
         cause: Cause = text.format(self._name(old.leader)), [old.stop or old.end]
         if old.why == "start":
-            panic = crash and self._story.causes.panic(crash.first)
+            panic = crash and self._account.causes.panic(crash.first)
             return self._with_problem(cause, panic, is_likely=True) if panic else cause
         return self._explained(cause, old.end, old.leader) if old.end and not old.stop else cause
 
     def _explained(self, cause: Cause, loss: CitedLine, leader: int) -> Cause:
         """Add the problem that explains the loss of a leader, if there is one."""
-        if found := self._story.causes.of(loss, leader):
+        if found := self._account.causes.of(loss, leader):
             return self._with_problem(cause, found[0], is_likely=found[1])
         return cause
 
@@ -135,7 +135,7 @@ class CauseSentences:
         """Return whether no line says why an election began."""
         if election.kind == "timeout" or self._event_before(election):
             return False
-        return not self._story.causes.of(*self._lost_leader(election))
+        return not self._account.causes.of(*self._lost_leader(election))
 
     def _event_before(self, election: Election) -> Cause | None:
         """Return the event that made an election necessary, such as the end of a leader."""
@@ -163,13 +163,13 @@ class CauseSentences:
 
     def _is_new_cluster(self, election: Election) -> bool:
         """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
-        log = self._story.log
-        others = [other.first for other in self._story.elections]
-        others += [other.first for other in self._story.leaderships]
+        log = self._account.log
+        others = [other.first for other in self._account.elections]
+        others += [other.first for other in self._account.leaderships]
         is_first = all(line.time_us >= election.first.time_us for line in others)
         # A term that no candidate is seen to begin can be older than the logs.
         is_first &= all(
-            other.term == 2 and other.candidates for other in self._story.elections[1:2]
+            other.term == 2 and other.candidates for other in self._account.elections[1:2]
         )
         # In these programs, a wiped server asks for term 1 again, and its clock can make this look early.
         patterns = [file.pattern for file in log.files]

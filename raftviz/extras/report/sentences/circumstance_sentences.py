@@ -18,7 +18,7 @@ _FEWEST_TERMS = 3
 
 def circumstances(words: Wording) -> Iterator[Statement]:
     """Yield the circumstances that can explain why a server has no leader."""
-    found = words.story.circumstances
+    found = words.account.circumstances
     for server, line in found.without_voters.items():
         text = NO_VOTERS.format(words.name(server), words.when("at", line))
         yield Statement(text, "seen", [line], server)
@@ -30,16 +30,16 @@ def circumstances(words: Wording) -> Iterator[Statement]:
         text = LEAVING_CANDIDATE.format(words.name(line.server), span, words.when("at", line))
         yield Statement(text, "seen", [line, leave], line.server)
     # With hidden pre-votes, the term in a line can be only a proposed one.
-    if not words.story.log.files[0].pattern.candidate_may_pre_vote:
+    if not words.account.log.files[0].pattern.candidate_may_pre_vote:
         yield from _rising_terms(words)
 
 
 def _rising_terms(words: Wording) -> Iterator[Statement]:
     """Yield the series of terms without a leader that the history lacks, the newest first."""
-    story = words.story
-    led = {leadership.term for leadership in story.leaderships}
-    told = {election.term for election in story.elections}
-    for rise in reversed(story.circumstances.rises):
+    account = words.account
+    led = {leadership.term for leadership in account.leaderships}
+    told = {election.term for election in account.elections}
+    for rise in reversed(account.circumstances.rises):
         for _, group in groupby(rise, lambda step: step.term in led):
             steps = list(group)
             first, last = steps[0], steps[-1]

@@ -66,15 +66,15 @@ def fatal_errors(words: Wording) -> list[Statement]:
 
 def problems(words: Wording) -> Iterator[Statement]:
     """Yield the statements about all other problems, the most serious first."""
-    story = words.story
+    account = words.account
     earlier: list[Statement] = []  # these come last, because a report shows only the first problems
     yield from _event_problems(words, [kind for kind in _PROBLEMS if kind != "panic"], earlier)
-    longest = {view.server: view for view in sorted(story.views, key=lambda view: view.attempts)}
+    longest = {view.server: view for view in sorted(account.views, key=lambda view: view.attempts)}
     for server, view in longest.items():
-        own = [view for view in story.views if view.server == server and view.attempts]
+        own = [view for view in account.views if view.server == server and view.attempts]
         if view.attempts >= _AGAIN:
             yield _attempts(words, [view])
-        elif not story.elections and sum(view.attempts for view in own) > 1:
+        elif not account.elections and sum(view.attempts for view in own) > 1:
             yield _attempts(words, own)  # the history lists only elections with a known term
     yield from earlier
 
@@ -84,7 +84,7 @@ def _event_problems(
 ) -> Iterator[Statement]:
     """Yield one statement for each problem of each server. Add those about its other periods to ``earlier``."""
     groups: dict[tuple[int, int], list[ServerEvent]] = defaultdict(list)
-    for event in words.story.events:
+    for event in words.account.events:
         if event.kind in kinds and not _is_before_start(words, event):
             groups[kinds.index(event.kind), event.server].append(event)
     for _, events in sorted(groups.items()):
@@ -125,7 +125,7 @@ def _continues(words: Wording, period: Sequence[ServerEvent], event: ServerEvent
     end_us, next_us = max(other.last.time_us for other in period), event.first.time_us
     if next_us <= end_us:
         return True
-    alive_us = words.story.log.next_line_after(event.server, end_us)
+    alive_us = words.account.log.next_line_after(event.server, end_us)
     return not (
         next_us - end_us > EPISODE_US
         or (alive_us is not None and alive_us < next_us)
@@ -135,13 +135,13 @@ def _continues(words: Wording, period: Sequence[ServerEvent], event: ServerEvent
 
 def _is_unresolved(words: Wording, event: ServerEvent) -> bool:
     """Return whether the logs show no leader after an event."""
-    state = words.story.state
+    state = words.account.state
     return not state.leader and not (state.last and state.last.first.time_us >= event.last.time_us)
 
 
 def _is_before_start(words: Wording, event: ServerEvent) -> bool:
     """Return whether a problem ended before a new cluster had its first leader."""
-    first = words.story.elections[0] if words.story.elections else None
+    first = words.account.elections[0] if words.account.elections else None
     if event.kind not in ("unreachable", "refused") or not (first and first.victory):
         return False
     return first.kind == "start" and event.last.time_us <= first.victory.first.time_us
@@ -227,7 +227,7 @@ def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> st
         text = f"{writers} could not reach {name}{how}{when}."
     text += _among("errors", errors) if errors and not is_only else ""
     text += " Later, the connection worked again." * all(event.is_over for event in events)
-    known = {leadership.leader for leadership in words.story.leaderships}
+    known = {leadership.leader for leadership in words.account.leaderships}
     if leaders := {event.first.server for event in events if event.is_from_leader} - known:
         text += f" Only leaders send such requests, so {words.names(leaders)} led then or earlier."
     return text
@@ -235,7 +235,7 @@ def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> st
 
 def _silence(words: Wording, events: Sequence[ServerEvent]) -> tuple[str, list[CitedLine]]:
     """Return a sentence and its line if a server stopped responding long before the first failure."""
-    silence = words.story.silences.longest(events)
+    silence = words.account.silences.longest(events)
     if not silence or silence.start_us >= events[0].first.time_us - _LONG_SILENCE_US:
         return "", []
     writer, name = words.name(silence.line.server), words.name(events[0].server)
@@ -255,7 +255,7 @@ def _among(what: str, details: Counter[str]) -> str:
 def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
     view, last = views[0], views[-1].last
     what = "pre-votes" if view.has_pre_votes else "votes"
-    if not view.has_pre_votes and words.story.log.files[0].pattern.candidate_may_pre_vote:
+    if not view.has_pre_votes and words.account.log.files[0].pattern.candidate_may_pre_vote:
         what = "votes or pre-votes"
     span = words.between(view.first, last)
     times = f"at least {counted(sum(view.attempts for view in views), 'time')}"
@@ -270,7 +270,7 @@ def history(words: Wording) -> Iterator[Statement]:
     """Yield the statements about starts, ends, newer terms and changes of the members."""
     yield from _newer_terms(words)
     starts: list[ServerEvent] = []
-    for event in words.story.events:
+    for event in words.account.events:
         if event.kind in _PROBLEMS:
             continue
         if starts and not _joins(words, starts, event):
@@ -296,7 +296,7 @@ def history(words: Wording) -> Iterator[Statement]:
 def _newer_terms(words: Wording) -> Iterator[Statement]:
     """Yield a statement for each leader that learns of a newer term. Several responses can say so at once."""
     last_us: dict[int, int] = {}
-    for line, other in words.story.newer_terms:
+    for line, other in words.account.newer_terms:
         before_us, last_us[line.server] = last_us.get(line.server), line.time_us
         if before_us is None or not line.is_timed or line.time_us - before_us >= US_PER_S:
             text = f"{words.name(line.server)} could not remain the leader, because {words.name(other)} had a newer term."
@@ -305,7 +305,7 @@ def _newer_terms(words: Wording) -> Iterator[Statement]:
 
 def _joins(words: Wording, starts: Sequence[ServerEvent], event: ServerEvent) -> bool:
     """Return whether a server started together with others."""
-    between = time_between(words.story.log, starts[0].first, event.first)
+    between = time_between(words.account.log, starts[0].first, event.first)
     if between and between.max_us is None:
         return False  # the clocks cannot be compared
     is_other = all(start.server != event.server for start in starts)

@@ -48,15 +48,15 @@ class LeaderSentences:
     """Writes the sentences about the leaders of a cluster."""
 
     def __init__(self, words: Wording) -> None:
-        self._words, self._story, self._name = words, words.story, words.name
+        self._words, self._account, self._name = words, words.account, words.name
         self._causes = CauseSentences(words)
 
     # The state at the end
 
     def state(self) -> Iterator[Statement]:
         """Say whether there is a leader at the end of the logs."""
-        state = self._story.state
-        if mixed := self._story.mixed_lines:
+        state = self._account.state
+        if mixed := self._account.mixed_lines:
             server = mixed[0].server
             yield Statement(MIXED_GROUPS.format(self._name(server)), "concluded", mixed, server)
         elif state.outage:
@@ -72,7 +72,7 @@ class LeaderSentences:
                 f"{UNKNOWN_STATE} The last leader that it found is {self._title(state.last)}. {why}"
             )
             yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
-        elif lines := list(self._story.last_lines.values()):
+        elif lines := list(self._account.last_lines.values()):
             yield Statement(
                 UNKNOWN_STATE, "concluded", [max(lines, key=lambda evidence: evidence.time_us)]
             )
@@ -108,7 +108,7 @@ class LeaderSentences:
         return Statement(text, "concluded", [leadership.last, leadership.first], leadership.leader)
 
     def _doubt(self, last: Leadership) -> Cause:
-        doubt = self._story.state.doubt
+        doubt = self._account.state.doubt
         if last.end:
             return self._causes.ending(last)
         if isinstance(doubt, Election):
@@ -127,8 +127,8 @@ class LeaderSentences:
         return f"Later, it {ending}.", [doubt.first]
 
     def _lasting(self, outage: Outage) -> Iterator[Statement]:
-        story, words = self._story, self._words
-        views = story.state.views
+        account, words = self._account, self._words
+        views = account.state.views
         since = words.when("since", outage.first)
         old = outage.previous
         end, begin = old.end if old and old.why == "no-majority" else None, outage.first
@@ -155,26 +155,28 @@ class LeaderSentences:
 
     def _others(self, view: LeaderlessView) -> Iterator[Statement]:
         """Say what the view of one server means for the cluster."""
-        story = self._story
-        without = {leaderless_view.server for leaderless_view in story.state.views} | {view.server}
+        account = self._account
+        without = {leaderless_view.server for leaderless_view in account.state.views} | {
+            view.server
+        }
         away = {
             event.server: event.last
-            for event in story.events
+            for event in account.events
             if event.kind == "unreachable"
             and not event.is_over
             and event.last.time_us >= view.first.time_us
         }
         silent = {
             server: line
-            for server, line in story.last_lines.items()
-            if story.log.has_own_log(server)
+            for server, line in account.last_lines.items()
+            if account.log.has_own_log(server)
             and line.file != view.first.file  # pasted pieces of logs end anywhere
-            and story.log.next_line_after(server, view.first.time_us) is None
+            and account.log.next_line_after(server, view.first.time_us) is None
         }
-        members = {*(story.members or range(1, len(story.log.servers) + 1))}
+        members = {*(account.members or range(1, len(account.log.servers) + 1))}
         rest = members - without - away.keys() - silent.keys()
         # Without a list, the lines can name only some of the members.
-        is_known = len(members) >= (2 if story.members else _USUAL_SIZE)
+        is_known = len(members) >= (2 if account.members else _USUAL_SIZE)
         is_minority = is_known and len(rest) < majority(len(members))
         is_led = self._has_just_won(view, without | away.keys())
         if is_minority and (silent or len(without) > 1) and not is_led:
@@ -184,7 +186,7 @@ class LeaderSentences:
             yield Statement(text, "guess", [view.last, *silent.values(), *away.values()])
         else:
             text, lines = "Other servers can have a leader.", []
-            last = story.state.last
+            last = account.state.last
             is_other = (
                 last and not last.is_own and without.isdisjoint((last.leader, last.last.server))
             )
@@ -196,10 +198,10 @@ class LeaderSentences:
 
     def _has_just_won(self, view: LeaderlessView, lost: set[int]) -> bool:
         """Return whether the last leader can have won so recently that its silence means nothing."""
-        last = self._story.state.last
+        last = self._account.state.last
         if last is None or last.end or last.leader in lost or 0 < last.term < view.asked_term - 1:
             return False
-        age = time_between(self._story.log, last.first, view.last)
+        age = time_between(self._account.log, last.first, view.last)
         return age is None or age.min_us < US_PER_S
 
     # Outages
@@ -228,7 +230,7 @@ class LeaderSentences:
         if outage.duration is None or most_us is None or 2 * outage.duration.min_us > most_us:
             return "Then"
         span_us = end.time_us - outage.first.time_us
-        if span_us < max(1_000, self._words.story.log.precision_us + 1):
+        if span_us < max(1_000, self._words.account.log.precision_us + 1):
             return "Then"
         return f"{self._words.elapsed(span_us)} after the first sign,"
 
@@ -277,12 +279,12 @@ class LeaderSentences:
         """Yield what the statements of the history leave open. This stands once, and not in each of them."""
         started = (
             election
-            for election in self._story.elections
+            for election in self._account.elections
             if election.candidates and not election.is_doubtful
         )
         if count := sum(map(self._causes.is_unexplained, started)):
             yield UNKNOWN_CAUSES.format(counted(count, "election"))
-        if not all(leadership.term for leadership in self._story.leaderships):
+        if not all(leadership.term for leadership in self._account.leaderships):
             yield UNKNOWN_TERMS
 
     def _series(self, elections: Sequence[Election]) -> Statement:
@@ -360,7 +362,7 @@ class LeaderSentences:
 
     def resignations(self) -> Iterator[Statement]:
         """Say which leaders resigned, and why."""
-        for led in self._story.leaderships:
+        for led in self._account.leaderships:
             if led.resignation:
                 why = RESIGNATIONS.get(led.why, "")
                 text = f"{self._name(led.leader)} resigned as the leader of term {led.term}{why}."
@@ -369,8 +371,8 @@ class LeaderSentences:
 
     def lost_roles(self) -> Iterator[Statement]:
         """Say that a server lost the role of the leader, if no line shows it in this role."""
-        told = {leadership.leader for leadership in self._story.leaderships}
-        for line in self._story.lost_roles:
+        told = {leadership.leader for leadership in self._account.leaderships}
+        for line in self._account.lost_roles:
             if line.server not in told:
                 told.add(line.server)
                 text = f"{self._name(line.server)} logged that it had lost the role of the leader."
@@ -378,7 +380,7 @@ class LeaderSentences:
 
     def group_victories(self) -> Iterator[Statement]:
         """Say which terms the servers won, if their groups cannot be told apart."""
-        for line, term in self._story.group_victories:
+        for line, term in self._account.group_victories:
             text = f"{self._name(line.server)} became the leader of term {term} in one of the groups or runs."
             yield Statement(text, "seen", [line], line.server)
 

@@ -79,14 +79,14 @@ class LineSentences:
     """Collects the topics of a cluster and its lines without a writer, and writes the statements about them."""
 
     def __init__(self, words: Wording) -> None:
-        self._words, self._story = words, words.story
-        story, log = self._story, self._story.log
+        self._words, self._account = words, words.account
+        account, log = self._account, self._account.log
         self._episodes: dict[LineTopic, list[_Episode]] = defaultdict(list)
         self._current: dict[tuple[LineTopic, int, str], _Episode] = {}
         self._errors: dict[int, tuple[str, CitedLine]] = {}
         """For each server, its last fatal error. The line about the consequence often has no reason."""
-        self._won = {election.term for election in story.elections if election.leader}
-        self._told = {(event.kind, event.server) for event in story.events}
+        self._won = {election.term for election in account.elections if election.leader}
+        self._told = {(event.kind, event.server) for event in account.events}
         for sight in log.sights(frozenset({"topic"})):
             self._note(sight, *self._topic_of(sight))
         for sight in log.stray_sights():
@@ -95,7 +95,7 @@ class LineSentences:
                 self._note(sight, *found)
 
     def _topic_of(self, sight: Sight) -> tuple[LineTopic, str]:
-        topics = self._story.log.files[sight.file].pattern.topics
+        topics = self._account.log.files[sight.file].pattern.topics
         return topics[int(sight.facts["topic"])], sight.facts.get("subject", "")
 
     def _event_of(self, facts: Mapping[str, Any]) -> tuple[LineTopic, str] | None:
@@ -105,7 +105,9 @@ class LineSentences:
             return _EVENTS[event], facts.get("error", "") if event == "panic" else ""
         if facts.get("role") == "leader" and facts.get("term") and facts["term"] not in self._won:
             return _VICTORY, str(facts["term"])
-        if event in ("timeout", "no-leader") and not (self._story.views or self._story.elections):
+        if event in ("timeout", "no-leader") and not (
+            self._account.views or self._account.elections
+        ):
             return _NO_LEADER, ""
         for topic, kind, other in (
             (_FAILURE, "unreachable", facts.get("unreachable")),
@@ -116,7 +118,7 @@ class LineSentences:
         return None
 
     def _note(self, sight: Sight, topic: LineTopic, subject: str) -> None:
-        line, key = self._story.evidence(sight), (topic, sight.server, subject)
+        line, key = self._account.evidence(sight), (topic, sight.server, subject)
         episode = self._current.get(key)
         if episode is None or line.time_us - episode.last.time_us > EPISODE_US:
             episode = self._current[key] = _Episode(subject, line, line, line)
@@ -146,7 +148,7 @@ class LineSentences:
 
     def fatal_errors(self) -> Iterator[Statement]:
         """Yield the errors that have stopped the Raft of a server."""
-        return self._about((*_STRAY, *self._story.log.files[0].pattern.topics), is_fatal=True)
+        return self._about((*_STRAY, *self._account.log.files[0].pattern.topics), is_fatal=True)
 
     def strays(self) -> Iterator[Statement]:
         """Yield the other problems in the lines whose writer is unknown, the most serious first."""
@@ -154,7 +156,7 @@ class LineSentences:
 
     def topics(self) -> Iterator[Statement]:
         """Yield what the other topics say, in the order of their pattern."""
-        return self._about(self._story.log.files[0].pattern.topics, is_fatal=False)
+        return self._about(self._account.log.files[0].pattern.topics, is_fatal=False)
 
     def _about(self, topics: Sequence[LineTopic], *, is_fatal: bool) -> Iterator[Statement]:
         for topic in topics:

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from functools import cached_property
 
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.conclusions.evidence import Statement
 from raftviz.extras.report.conclusions.proofs import FREE_TEXT, Contradiction
 from raftviz.extras.report.patterns.pattern_draft import exact_draft
 from raftviz.extras.report.reading.log_file import quoted_lines
-from raftviz.extras.report.story import ClusterStory
 from raftviz.system.text_rules import for_display
 
 VIOLATED = "Raft was violated: "
@@ -27,23 +27,23 @@ _MOST_SUSPICIONS = 10
 class ProofSentences:
     """Writes what the comparison of the lines of a cluster has found."""
 
-    def __init__(self, story: ClusterStory) -> None:
-        self._story = story
-        self.suspicious = story.suspicions[:_MOST_SUSPICIONS]
-        self.is_free_text = story.log.files[0].pattern.trust != "exact"
+    def __init__(self, account: ClusterAccount) -> None:
+        self._account = account
+        self.suspicious = account.suspicions[:_MOST_SUSPICIONS]
+        self.is_free_text = account.log.files[0].pattern.trust != "exact"
         self._texts: dict[int, dict[int, str]] = {}
 
     def violation(self, finding: Contradiction, place: str = "") -> Statement:
         """Return a violation. ``place`` names its cluster if the report is about another one."""
         text = f"{VIOLATED}{finding.explanation}{f' This is in {place}.' if place else ''}"
-        lines = map(self._story.evidence, (finding.second, finding.first))
+        lines = map(self._account.evidence, (finding.second, finding.first))
         return Statement(
             text, "concluded", lines, 0 if place else finding.second.server, is_violation=True
         )
 
     def suspicion(self, finding: Contradiction) -> Statement:
         """Return what two lines seem to say, and why this is not certain."""
-        lines = map(self._story.evidence, (finding.second, finding.first))
+        lines = map(self._account.evidence, (finding.second, finding.first))
         return Statement(
             f"{CHECK}{finding.explanation} This is no proof of a violation. {finding.doubt}",
             "guess",
@@ -56,7 +56,7 @@ class ProofSentences:
         for file, line in dict.fromkeys(
             (it.file, it.line) for it in (finding.first, finding.second)
         ):
-            name = self._story.log.files[file].source.name
+            name = self._account.log.files[file].source.name
             yield f"{name}:{line}: {for_display(self._lines(file)[line])}"
 
     @cached_property
@@ -71,10 +71,10 @@ class ProofSentences:
         if not sights:
             return ""
         texts = [self._lines(sight.file)[sight.line] for sight in sights]
-        pattern = self._story.log.files[sights[0].file].pattern
+        pattern = self._account.log.files[sights[0].file].pattern
         return exact_draft(pattern, [*texts, *self._lines(sights[0].file).values()])
 
     def _lines(self, file: int) -> dict[int, str]:
         if file not in self._texts:
-            self._texts[file] = quoted_lines(self._story.log.files[file])
+            self._texts[file] = quoted_lines(self._account.log.files[file])
         return self._texts[file]

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 from raftviz.core.sim.time_display import clock_text, decimals_of
 from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_words
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.conclusions.evidence import CitedLine, Interval
 from raftviz.extras.report.reading.log_file import LogFile
-from raftviz.extras.report.story import ClusterStory
 from raftviz.system.word_lists import listed
 
 _HOUR_US = 3_600 * US_PER_S
@@ -73,13 +73,13 @@ def moment(time_us: int) -> datetime:
     return datetime.fromtimestamp(0, UTC) + timedelta(microseconds=time_us)
 
 
-def _day_format(story: ClusterStory) -> str:
+def _day_format(account: ClusterAccount) -> str:
     """Return a format for days that tells all days in the files apart."""
-    if not story.has_dates:
+    if not account.has_dates:
         return ""
-    times = [story.start_us, story.end_us]
-    files = story.log.files
-    if story.log.title:
+    times = [account.start_us, account.end_us]
+    files = account.log.files
+    if account.log.title:
         dated = (file for file in files if file.time_kind in ("date", "day without year"))
         times += (
             time_us for file in dated for span in file.observations.span_us() for time_us in span
@@ -95,15 +95,15 @@ def _day_format(story: ClusterStory) -> str:
 class Wording:
     """Writes the names and times of one cluster."""
 
-    def __init__(self, story: ClusterStory) -> None:
-        self.story = story
-        self.name = story.name
-        self._is_relative = story.log.files[0].time_kind == "relative" and not story.has_dates
-        self._day_format = _day_format(story)
+    def __init__(self, account: ClusterAccount) -> None:
+        self.account = account
+        self.name = account.name
+        self._is_relative = account.log.files[0].time_kind == "relative" and not account.has_dates
+        self._day_format = _day_format(account)
         self._files: dict[str, list[LogFile]] = defaultdict(list)
-        for file in story.log.files:
+        for file in account.log.files:
             self._files[file.source.name].append(file)
-        self.is_utc = any(True in file.zones for file in story.log.files)
+        self.is_utc = any(True in file.zones for file in account.log.files)
         """Whether some lines have a zone. Then all times are in UTC, and otherwise as the lines have them."""
 
     def names(self, servers: Iterable[int]) -> str:
@@ -116,7 +116,7 @@ class Wording:
 
     def clock(self, time_us: int, precision_us: int | None = None) -> str:
         """Return a time of day, or a time since the start. By default, it has the precision of the roughest log."""
-        roughest_us = self.story.log.precision_us
+        roughest_us = self.account.log.precision_us
         precision_us = precision_us or roughest_us
         if not self._is_relative:
             day = moment(time_us).strftime(self._day_format) if self._day_format else ""
@@ -137,7 +137,7 @@ class Wording:
 
     def elapsed(self, span_us: int) -> str:
         """Return the difference of two times as a duration. If the times are rough, give its limits."""
-        error_us = self.story.log.precision_us
+        error_us = self.account.log.precision_us
         if error_us <= max(span_us // 20, US_PER_MS):
             return span_text(span_us)
         most = limit_text(span_us + error_us, is_upper=True)

@@ -46,7 +46,7 @@ class ReportRows:
         """Yield the state at the end, and then the other parts of the report with their titles."""
         report = self._report
         yield from (self._row(statement, is_strong=True) for statement in report.headlines())
-        is_too_long = len(report.story.log) > 0 and not len(self._branch)
+        is_too_long = len(report.account.log) > 0 and not len(self._branch)
         about = [*report.summary(), *report.caveats(), *[TOO_LONG] * is_too_long]
         for title, rows in (
             (SUSPICIONS, [self._row(statement) for statement in report.suspicions()]),
@@ -62,7 +62,7 @@ class ReportRows:
                 yield title
                 yield from rows
         for other in reversed(report.earlier):
-            yield f"Another cluster or test ({other.story.log.title})"
+            yield f"Another cluster or test ({other.account.log.title})"
             for statement in (*other.headlines(), *other.suspicions(), *other.problems()):
                 yield ReportRow(marked(statement), sentence=statement)
         yield "About the logs"

@@ -95,7 +95,7 @@ def _check_runs(
         *check_pictures(lesson),
     ]
     sliders = (block for step in lesson.steps for block in step.all(SliderBlock))
-    if found := [fault for block in sliders for fault in check_sliders(block.story, block.line)]:
+    if found := [fault for block in sliders for fault in check_sliders(block.study, block.line)]:
         return sorted(faults + found, key=lambda fault: fault.line)
     runs = runs or (1 if lesson.seeded else SEEDS)
     for run in range(runs):

@@ -4,21 +4,21 @@ from collections.abc import Iterator
 
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION
-from raftviz.tools.experiments.stories import SliderStory
-from raftviz.tools.experiments.sweep import run_story
+from raftviz.tools.experiments.studies import SliderStudy
+from raftviz.tools.experiments.sweep import run_study
 
 MET_AT_START = (
     "the goal is met before the student moves a slider; begin with another line “prepare”"
 )
 
 
-def check_sliders(story: SliderStory, line: int) -> Iterator[LessonFault]:
+def check_sliders(study: SliderStudy, line: int) -> Iterator[LessonFault]:
     """Run the prepared positions of the directive in this line, and yield its errors."""
-    results = [run_story(story, positions) for positions in story.prepared]
+    results = [run_study(study, positions) for positions in study.prepared]
     if stopped := next((result for result in results if result.has_stopped), None):
-        values = story.positions_text(stopped.positions)
+        values = study.positions_text(stopped.positions)
         yield LessonFault(line, f"the story does not reach its end ({values}). {stopped.notes[-1]}")
     elif results[0].meets_goal:
         yield LessonFault(line, MET_AT_START)
-    elif story.goal and not any(result.meets_goal for result in results):
+    elif study.goal and not any(result.meets_goal for result in results):
         yield LessonFault(line, NO_SOLUTION)

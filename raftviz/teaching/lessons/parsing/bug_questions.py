@@ -13,7 +13,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from raftviz.core.reference.source_code import short_code
-from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
@@ -280,7 +280,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
     names += islice(_similar(names), max(0, _FEWEST_RULES - len(names)))
     return [
         _option(
-            story_of(VARIANTS[name])[0],
+            description_parts(VARIANTS[name])[0],
             line,
             f"The bug of this program is in another rule. Without the rule that you chose: {_effect(name)}",
             is_right=name == hidden,
@@ -291,7 +291,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
 
 def _effect(function: str) -> str:
     """Say what would happen with the code of the variant or the wrong repair with this name."""
-    return _EFFECTS.get(function) or story_of(VARIANTS[function])[2]
+    return _EFFECTS.get(function) or description_parts(VARIANTS[function])[2]
 
 
 def _similar(candidates: Sequence[str]) -> Iterator[str]:

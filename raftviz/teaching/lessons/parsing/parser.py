@@ -277,7 +277,7 @@ class _LessonReader:
                     yield self._text(Prose, directive.rest, directive.line)
                 yield block
                 if isinstance(block, SliderTask):
-                    yield SliderBlock(block.line, block.story)
+                    yield SliderBlock(block.line, block.study)
 
     def _text(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
@@ -381,11 +381,11 @@ class _LessonReader:
         return FuturesTask(directive.line, directive.sentence, never, question)
 
     def sliders(self, directive: Directive) -> Block:
-        story = read_sliders(directive)
-        if not story.goal:
-            return SliderBlock(directive.line, story)
+        study = read_sliders(directive)
+        if not study.goal:
+            return SliderBlock(directive.line, study)
         never = self._condition("time < 0", directive.line)
-        return SliderTask(directive.line, directive.sentence, never, story)
+        return SliderTask(directive.line, directive.sentence, never, study)
 
     def do(self, directive: Directive) -> Block:
         word, _, text = directive.rest.partition(" ")

@@ -19,7 +19,7 @@ from functools import partial
 import attrs
 
 from raftviz.core.reference.source_code import SourceMissingError
-from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.tokens import MESSAGE_KINDS
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, list_item
@@ -243,7 +243,7 @@ class QuestionParser:
         if self.options or not self.settings.keys() <= {"answers", "id"}:
             message = f"a question with “answers: {kind}” can only have one more line, such as “id: my-id”"
             raise directive.error(message, at)
-        correct, mistake, _ = story_of(VARIANTS[hidden_variant])
+        correct, mistake, _ = description_parts(VARIANTS[hidden_variant])
         try:
             if kind == "rules":
                 options, because = rule_options(candidates, hidden_variant, directive.line), mistake

@@ -1,4 +1,4 @@
-"""Read the directive ``{sliders}``. It contains a story or names a ready one, but never a file."""
+"""Read the directive ``{sliders}``. It contains a study or names a ready one, but never a file."""
 
 from collections.abc import Sequence
 
@@ -7,36 +7,36 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.blocks import Block, SliderBlock, SliderTask
 from raftviz.teaching.lessons.model import uses_cluster
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.tools.experiments import stories
+from raftviz.tools.experiments import studies
 
 MOST_PREPARED = 8
 """The maximum number of prepared positions. Each needs a run, and a picture in each export."""
 
 
-def read_sliders(directive: Directive) -> stories.SliderStory:
-    """Return the story of a directive. Raises ScriptError."""
-    story = _story(directive)
-    if not story.sliders:
+def read_sliders(directive: Directive) -> studies.SliderStudy:
+    """Return the study of a directive. Raises ScriptError."""
+    study = _study(directive)
+    if not study.sliders:
         raise directive.error("“{sliders}” needs a line such as “slider pipeline 1..8”")
-    if story.goal and not directive.rest:
+    if study.goal and not directive.rest:
         raise directive.error("after “{sliders}”, add a sentence that tells the student the goal")
-    if len(story.prepared) > MOST_PREPARED:
+    if len(study.prepared) > MOST_PREPARED:
         raise directive.error(f"“{{sliders}}” can have at most {MOST_PREPARED} lines “prepare”")
-    return story
+    return study
 
 
-def _story(directive: Directive) -> stories.SliderStory:
+def _study(directive: Directive) -> studies.SliderStudy:
     lines = dict(enumerate(directive.lines, directive.line_at(0)))
     words = [keyword(line).partition("#")[0].replace(":", " ").split() for line in directive.lines]
     for at, line in enumerate(words):
         if line[:1] == ["story"]:
-            name, known = " ".join(line[1:]), stories.shipped_stories()
+            name, known = " ".join(line[1:]), studies.shipped_studies()
             if name not in known:
                 raise directive.error(
                     f"unknown story “{name}”; choose one of: {', '.join(known)}", at
                 )
             del lines[directive.line_at(at)]
-            return stories.with_lines(stories.shipped_story(name), lines.items())
+            return studies.with_lines(studies.shipped_study(name), lines.items())
     first_words = {line[0] for line in words if line}
     if "cluster" not in first_words:
         raise directive.error(
@@ -44,7 +44,7 @@ def _story(directive: Directive) -> stories.SliderStory:
         )
     # The empty lines give each statement its line number in the lesson's file.
     head = "" if "raft" in first_words else "raft 1"
-    return stories.read_story(head + "\n" * directive.line + directive.text)
+    return studies.read_study(head + "\n" * directive.line + directive.text)
 
 
 def check_after_sliders(blocks: Sequence[Block]) -> None:

@@ -267,8 +267,8 @@ def change_progress(run: LessonRun, move: LessonMove) -> None:
     elif move.kind == "play":
         run.play_action()
     elif move.kind == "measure" and (task := run.current.slider_task):
-        positions = numbered_positions(task.story, move.last)
-        if not meets_goal(task.story, positions):
+        positions = numbered_positions(task.study, move.last)
+        if not meets_goal(task.study, positions):
             raise ReplayError("the positions of its sliders do not meet the goal")
         run.observer.accept_measurements(run.current.open_measurements, positions)
     elif move.kind == "measure":

@@ -2,9 +2,9 @@
 
 import attrs
 
-from raftviz.core.explain.hidden_ideas import shown_story, shown_text
+from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.hidden_ideas import shown_chronicle, shown_text
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.story import Story
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -76,10 +76,10 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
 def _history_since(session: Session, first: int) -> str:
     """Return the main lines of *History* from the event ``first`` on: its results, or else its last lines."""
     moment = session.moment
-    story = shown_story(Story(session.milestones, session.branch).lines(moment), moment)
+    chronicle = shown_chronicle(Chronicle(session.milestones, session.branch).lines(moment), moment)
     lines = [
         line
-        for line in story
+        for line in chronicle
         if line.number >= first and not (line.is_heading or line.stands_for_earlier)
     ]
     chosen = [*sorted(lines[:-1], key=lambda line: line.is_result), *lines[-1:]][-_MOST_LINES:]

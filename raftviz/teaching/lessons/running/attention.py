@@ -63,7 +63,7 @@ def _lacks_words(run: LessonRun) -> bool:
     This is so while the student plays or has paused the run, and after a move that no text answers.
     """
     session, step = run.session, run.current
-    if step.story or run.secrecy.viewpoint:
+    if step.study or run.secrecy.viewpoint:
         return False
     if session.playback.playing:
         is_unfinished = session.is_on_whiteboard and not rests(session.moment)
@@ -119,7 +119,7 @@ def _open_texts(run: LessonRun) -> Iterator[str]:
 def needs_play_bar(run: LessonRun) -> bool:
     """Return whether the step has events to watch again, a clock that may run, or a task with a tool."""
     session, step = run.session, run.current
-    if run.secrecy.viewpoint or step.story:
+    if run.secrecy.viewpoint or step.study:
         return False
     start, present = step.student_start, run.reveals.present
     has_events = present.branch is not start.branch or present.count != start.count
@@ -132,7 +132,7 @@ def needs_return_note(run: LessonRun) -> bool:
     """Return whether to say that a detour has ended. Sliders and a new scene replace the picture anyway."""
     step = run.current
     is_new = step.tells_return and step.returned_to == step.block_index
-    return is_new and not (step.story or begun_scenes(run))
+    return is_new and not (step.study or begun_scenes(run))
 
 
 def begun_scenes(run: LessonRun) -> int:

@@ -84,7 +84,7 @@ class PassageFolder:
         if approached := self._reveals.approached:
             at = next(at for at, answer in step.answers.items() if answer is approached)
             return Folding(tuple(text for text in texts if text.blocks[0] < at), (), (at,))
-        if step.story:
+        if step.study:
             return Folding(texts, self._beside_sliders(texts, newest), work)
         if not follows_time or (step.compared_runs and self._session.compared):
             return Folding(texts, newest, work)
@@ -124,7 +124,7 @@ class PassageFolder:
         step = self._progress.current
         block = step.step.all(SliderBlock)[0]
         at = step.step.blocks.index(block)
-        own = step.step.passage_at(at - 1 if block.story.goal else at)
+        own = step.step.passage_at(at - 1 if block.study.goal else at)
         fits = step.slider_positions == step.start_of(step.passage).sliders or own == step.passage
         return tuple(text for text in texts if text.passage == own or (fits and text in newest))
 
@@ -134,7 +134,7 @@ class PassageFolder:
     def waits(self) -> bool:
         """Whether the picture still shows a result, and the next passage needs another picture."""
         step, reveals = self._progress.current, self._reveals
-        if self.opened or not reveals.is_behind or reveals.plays_action or step.story:
+        if self.opened or not reveals.is_behind or reveals.plays_action or step.study:
             return False
         if step.open_decision:
             return True
@@ -176,7 +176,7 @@ class PassageFolder:
         self.close()
         session, step = self._session, self._progress.current
         is_newest = text in self._newest(self._texts)
-        if step.story and is_newest:
+        if step.study and is_newest:
             step.slider_positions = step.start_of(step.passage).sliders
             return
         # A student who has only gone back in time needs no way back from the present.

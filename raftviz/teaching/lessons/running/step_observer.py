@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 from raftviz.teaching.lessons.running.slider_goals import positions_number, solution_of
 from raftviz.teaching.lessons.running.step_progress import shared_events
-from raftviz.tools.experiments.stories import Positions
+from raftviz.tools.experiments.studies import Positions
 
 
 class StepObserver:
@@ -122,8 +122,8 @@ class StepObserver:
         for task in tasks:
             number = 0
             if goal := step.slider_task:
-                step.slider_positions = positions or solution_of(goal.story, goal.line)
-                number = positions_number(goal.story, step.slider_positions)
+                step.slider_positions = positions or solution_of(goal.study, goal.line)
+                number = positions_number(goal.study, step.slider_positions)
             step.done_tasks[task] = at = self._session.cursor
             self._blocks.advance()
             step.log = step.log.plus("measure", at, self._session.cursor, task, number)

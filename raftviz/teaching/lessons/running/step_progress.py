@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove, task_id
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
-from raftviz.tools.experiments.stories import Positions, SliderStory
+from raftviz.tools.experiments.studies import Positions, SliderStudy
 
 MOST_HANDS = 999
 """The maximum number of students who can choose the same answer."""
@@ -357,13 +357,13 @@ class StepProgress:
         self.passage_starts = (*self.passage_starts, *new)[: len(new)]
 
     @property
-    def story(self) -> SliderStory | None:
-        """The story of the step's sliders, once the student has reached them."""
-        if (story := self.step.story) is None:
+    def study(self) -> SliderStudy | None:
+        """The study of the step's sliders, once the student has reached them."""
+        if (study := self.step.study) is None:
             return None
         reached = self.step.blocks[: self.first_open_block + 1]
         return (
-            story if any(isinstance(block, SliderBlock | SliderTask) for block in reached) else None
+            study if any(isinstance(block, SliderBlock | SliderTask) for block in reached) else None
         )
 
     @property

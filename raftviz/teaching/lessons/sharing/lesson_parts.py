@@ -14,7 +14,7 @@ class PagePart(StrEnum):
     """What a page can show besides the stage, its sentence and the texts."""
 
     TIMELINE = "timeline"
-    STORY = "story"
+    CHRONICLE = "story"
     REASONS = "reasons"
     """The steps of each decision, and the button *Why?*."""
     VIOLATIONS = "violations"
@@ -30,7 +30,7 @@ def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> froz
     panels = step_needs.panels_of(step)
     is_shown = {
         PagePart.TIMELINE: step_needs.mentions_timeline(step),
-        PagePart.STORY: PanelId.HISTORY in panels,
+        PagePart.CHRONICLE: PanelId.HISTORY in panels,
         PagePart.REASONS: step_needs.uses_rules(lesson, step) or "why" in panels,
         PagePart.VIOLATIONS: "why" in panels,
         PagePart.BUGS: "variants" in panels,

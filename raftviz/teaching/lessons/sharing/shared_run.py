@@ -53,7 +53,7 @@ from raftviz.teaching.lessons.sharing.page_passages import (
 )
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.slider_texts import prepared_markdown
-from raftviz.tools.experiments.stories import SliderStory
+from raftviz.tools.experiments.studies import SliderStudy
 
 MAX_SHARED_EVENTS = 100_000
 """The maximum number of events that a page shows in each branch. A browser would need too long for more."""
@@ -175,8 +175,8 @@ class SharedRun:
     parts: frozenset[PagePart] = frozenset(PagePart)
     panels: tuple[str, ...] = ()
     """The ids of the panels below the stage."""
-    story: SliderStory | None = None
-    """The story of sliders, whose timelines the passages need as further pictures."""
+    study: SliderStudy | None = None
+    """The study of sliders, whose timelines the passages need as further pictures."""
     lesson: str = ""
     """If the run is a step, the name of its lesson. The page then shows one passage at a time."""
     closing: Cursor | None = None
@@ -261,7 +261,7 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     follows_answer = len(parts) > 1 and parts[-2].answer and only_closes(parts[-1])
     return SharedRun(
         step.title
-        if step.story and step.title == lesson.title
+        if step.study and step.title == lesson.title
         else f"{lesson.title}: {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
         (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end)),
@@ -269,8 +269,8 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
         shows_notes=False,
         secrecy=without_answers(run.secrecy, step.predictions),
         staging=run.staging,
-        has_cluster=lesson.has_cluster and not step.is_only_story,
-        story=step.story,
+        has_cluster=lesson.has_cluster and not step.is_only_study,
+        study=step.study,
         parts=parts_of_step(lesson, number, hides_bug=run.session.history.is_bug_hunt),
         panels=panels_below_stage(step),
         lesson=lesson.name or lesson.title,
@@ -306,7 +306,7 @@ def block_text(block: Block) -> str:
         case Prose() | PlayedAction():
             return on_paper(block)
         case SliderBlock():
-            return prepared_markdown(block.story)
+            return prepared_markdown(block.study)
         case SliderTask():
             return f"> *The task in raftviz:* {work_sentence(block)}"
         case Task():

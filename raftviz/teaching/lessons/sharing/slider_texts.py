@@ -4,13 +4,13 @@ from collections.abc import Iterable
 
 from raftviz.raft.sentences import capitalized
 from raftviz.teaching.lessons.parsing.markdown import as_markdown
-from raftviz.tools.experiments.stories import Positions, SliderStory
-from raftviz.tools.experiments.sweep import StoryResult, run_story
+from raftviz.tools.experiments.studies import Positions, SliderStudy
+from raftviz.tools.experiments.sweep import StudyResult, run_study
 
 
-def result_text(result: StoryResult) -> str:
+def result_text(result: StudyResult) -> str:
     """Return the values of the sliders and their result, as plain sentences."""
-    values = str(capitalized(result.story.positions_text(result.positions)))
+    values = str(capitalized(result.study.positions_text(result.positions)))
     goal = "This meets the goal" if result.meets_goal else ""
     sentences = values, result.headline, result.second_line, goal, *result.notes
     return " ".join(f"{sentence.rstrip('.')}." for sentence in sentences if sentence)
@@ -21,11 +21,11 @@ def picture_name(positions: Iterable[int]) -> str:
     return "-".join(("sliders", *map(str, positions)))
 
 
-def prepared_markdown(story: SliderStory) -> str:
+def prepared_markdown(study: SliderStudy) -> str:
     """Return the result and the timeline of each prepared position, and what the model leaves out."""
 
     def figure(positions: Positions) -> str:
-        text = as_markdown(result_text(run_story(story, positions)))
+        text = as_markdown(result_text(run_study(study, positions)))
         return f"**{text}**\n\n![The timeline of this run]({picture_name(positions)})"
 
-    return "\n\n".join((*map(figure, story.prepared), as_markdown(story.omits)))
+    return "\n\n".join((*map(figure, study.prepared), as_markdown(study.omits)))

@@ -8,9 +8,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QAction, QContextMenuEvent
 
 from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.hidden_ideas import shown_story
+from raftviz.core.explain.chronicle import MOST_LINES, Chronicle, ChronicleLine
+from raftviz.core.explain.hidden_ideas import shown_chronicle
 from raftviz.core.explain.outcomes import explained_count
-from raftviz.core.explain.story import MOST_LINES, Story, StoryLine
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import shape_of
@@ -48,14 +48,14 @@ class HistoryView(View):
         super().__init__()
         self._context, self._controller = context, context.session
         self._branches = context.get(BranchController)
-        self._story: Story | None = None
+        self._chronicle: Chronicle | None = None
         self._reached: dict[Branch, int] = {}
         """For each branch, the largest number of events that was displayed."""
         self._unfolded: set[Hashable] = set()
         self._most = MOST_LINES
         self._board_count: int | None = None
         """The position on the whiteboard, where the row of a move grows with its events."""
-        self._told: list[StoryLine] | None = None
+        self._told: list[ChronicleLine] | None = None
         """The lines from which the rows were made."""
         self._rows: list[Row] = []
         self._moves: list[Row] = []
@@ -206,22 +206,22 @@ class HistoryView(View):
             self._share_column()
         self._show_rows()
 
-    def _lines(self, session: Session) -> list[StoryLine] | None:
-        """Return the story, with the later lines that lead back. Return None until the events are read."""
-        story, moment, branch = self._story, session.moment, session.branch
-        if story is None or story.milestones is not session.milestones:
-            story, self._reached = None, {}
-        if story is None or story.branch is not branch:
-            story = self._story = Story(session.milestones, branch)
+    def _lines(self, session: Session) -> list[ChronicleLine] | None:
+        """Return the chronicle, with the later lines that lead back. Return None until the events are read."""
+        chronicle, moment, branch = self._chronicle, session.moment, session.branch
+        if chronicle is None or chronicle.milestones is not session.milestones:
+            chronicle, self._reached = None, {}
+        if chronicle is None or chronicle.branch is not branch:
+            chronicle = self._chronicle = Chronicle(session.milestones, branch)
             self._unfolded, self._most = set(), MOST_LINES
         reached = self._reached[branch] = max(self._reached.get(branch, 0), moment.count)
         lines = None
         for count in dict.fromkeys((min(reached, moment.known_count), moment.count)):
             if session.milestones.is_near(branch, count):
-                lines = story.lines(moment_after(moment, count), self._unfolded, self._most)
+                lines = chronicle.lines(moment_after(moment, count), self._unfolded, self._most)
                 if not (lines and lines[0].stands_for_earlier and lines[0].number >= moment.count):
                     break
-        return lines and shown_story(lines, moment)
+        return lines and shown_chronicle(lines, moment)
 
     def _show_rows(self) -> None:
         """Show the rows, with the explanation below the line of its event, or where this line would be."""

@@ -1,4 +1,4 @@
-"""The rows of *History*: the story of the clock, the moves of the whiteboard, forks and bookmarks."""
+"""The rows of *History*: the chronicle of the clock, the moves of the whiteboard, forks and bookmarks."""
 
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
@@ -8,9 +8,9 @@ import attrs
 
 from raftviz.core.explain.action_text import act_sentence
 from raftviz.core.explain.branch_titles import action_words, branch_title
+from raftviz.core.explain.chronicle import ChronicleLine
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.story import StoryLine
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
@@ -56,7 +56,7 @@ class Row:
 def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
     """Yield the numbered moves of the displayed branch, and the switches between clock and whiteboard.
 
-    Among the first ``reached`` events, also yield the changes of settings that the story leaves out.
+    Among the first ``reached`` events, also yield the changes of settings that the chronicle leaves out.
     """
     history, branch, count = moment.history, moment.branch, 0
     for number in sorted(branch.act_numbers(0, moment.known_count)):
@@ -102,11 +102,11 @@ def mark_rows(session: Session) -> Iterator[Row]:
 
 
 def history_rows(
-    moment: Moment, story: list[StoryLine], moves: list[Row], marks: Iterable[Row]
+    moment: Moment, chronicle: list[ChronicleLine], moves: list[Row], marks: Iterable[Row]
 ) -> list[Row]:
     """Return all rows in the order of their events. A move stands for the lines of its events."""
     history, rows, moves = moment.history, [], [*moves]
-    for line in story:
+    for line in chronicle:
         if line.is_heading:
             continue
         at = bisect_right(moves, line.number, key=lambda move: move.number) - 1
@@ -135,7 +135,7 @@ def history_rows(
     return rows
 
 
-def _event_row(line: StoryLine, time: str) -> Row:
+def _event_row(line: ChronicleLine, time: str) -> Row:
     return Row(
         Kind.EVENT,
         line.text,

@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.stories.player import StoryPlayer
+from raftviz.ui.stories.player import StoryPlayer
 
 _SHORTEST_FRAME_US, _LONGEST_FRAME_US = ms(1), ms(1_000)
 

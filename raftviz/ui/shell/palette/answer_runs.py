@@ -15,21 +15,21 @@ from raftviz.core.sim.history import Branch
 from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.files.scenario_files import read_scenario
 from raftviz.resources import asset_path
-from raftviz.tools.experiments.stories import Positions, typical_story
-from raftviz.tools.experiments.sweep import StoryResult, run_story
+from raftviz.tools.experiments.studies import Positions, typical_study
+from raftviz.tools.experiments.sweep import StudyResult, run_study
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.shell.hidden_answers import why_verdict_waits
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.another_rule import has_stage, story_of_change
 from raftviz.ui.teaching.classes.what_if.bar import NO_CLUSTER
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.help.answer_bar import BACK_TO_ANSWER, AnswerBar
 from raftviz.ui.teaching.home.controller import HomeController
-from raftviz.ui.teaching.stories.session import ContinuationSession
-from raftviz.ui.teaching.stories.story import SideStory
-from raftviz.ui.tools.experiments.story_page import StoryPage
+from raftviz.ui.tools.experiments.study_page import StudyPage
 
 _LEAD_US = 40_000
 """A scenario begins this long before its deciding event, which is enough for a round trip."""
@@ -53,10 +53,10 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
         context.session.show_status(NO_CLUSTER)
     elif file.suffix == ".story":
         name = file.stem.partition("-")[2]
-        sliders = typical_story(name)
+        sliders = typical_study(name)
         positions = sliders.read_positions(TokenStream(tokenize(link.place, 1), 1, 1, 0))
         if detours:
-            _play_on_slide(context, detours, question.title, run_story(sliders, positions))
+            _play_on_slide(context, detours, question.title, run_study(sliders, positions))
         else:
             _show_sliders(context, name, positions, back)
     else:
@@ -102,13 +102,13 @@ def _scenario_story(link: WatchLink) -> SideStory:
     return SideStory(part, f"This is a part of the scenario “{run.title}”.")
 
 
-def _play_on_slide(context: AppContext, detours: Detours, title: str, result: StoryResult) -> None:
+def _play_on_slide(context: AppContext, detours: Detours, title: str, result: StudyResult) -> None:
     """Play the run of one setting, because the page with the sliders would cover the slide."""
-    run, story = Session.of_player(result.runner, Checker(result.history)), result.story
+    run, study = Session.of_player(result.runner, Checker(result.history)), result.study
     run.spoilers.is_slide = True
-    run.seek(story.start_us)
+    run.seek(study.start_us)
     detours.pause_for_choice()
-    detours.show(run, title, f"{result.headline} ({story.positions_text(result.positions)}).")
+    detours.show(run, title, f"{result.headline} ({study.positions_text(result.positions)}).")
     context.session.play()
 
 
@@ -119,7 +119,7 @@ def _show_sliders(
         context.hide_panel(PanelId.TRY_A_SETTING)
         back()
 
-    page = context.open_panel(PanelId.TRY_A_SETTING, StoryPage)
+    page = context.open_panel(PanelId.TRY_A_SETTING, StudyPage)
     page.choose(name)
     page.sheet.controller.set_positions(positions)
     context.modes.enter(Mode(BACK_TO_ANSWER, page.isVisible, leave))

@@ -17,8 +17,8 @@ from raftviz.core.session.edits import next_bookmark
 from raftviz.files.scenario_files import read_text
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lookup import passages
-from raftviz.teaching.lookup.passages import Passage
+from raftviz.teaching.lookup import articles
+from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
@@ -33,9 +33,9 @@ from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 
-def command_passage(command: WindowCommand) -> Passage:
+def command_article(command: WindowCommand) -> Article:
     """Return a command as a result of the search."""
-    return Passage("Command", command.id, command.title, command.about)
+    return Article("Command", command.id, command.title, command.about)
 
 
 def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[str, WindowCommand]:
@@ -57,22 +57,22 @@ def _take(offer: Offer, context: AppContext) -> None:
     context.session.take(offer)
 
 
-def pasted_logs(typed: str) -> list[Passage]:
+def pasted_logs(typed: str) -> list[Article]:
     """Return the result that opens the logs in a text, if the text has logs of several servers."""
     with suppress(ScriptError):
         if len(logs := read_position(typed).logs) > 1 and any(logs.values()):
             text = f"Open these {len(logs)} logs, and see if they can occur and who can win."
-            return [Passage("Logs", typed, text, text)]
+            return [Article("Logs", typed, text, text)]
     return []
 
 
-def _what_if_passage(change: str) -> Passage:
+def _what_if_article(change: str) -> Article:
     """Return the question about a change. The class can read it, so it does not tell the verdict."""
     question = what_if_question(change)
-    return Passage("What if", change, question, question, unshown=title_of(change))
+    return Article("What if", change, question, question, unshown=title_of(change))
 
 
-def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
+def searchable_articles(context: AppContext) -> Iterator[Iterable[Article]]:
     """Yield the texts in small groups, so that the user can type while they are read.
 
     While a question is open, these are only the glossary and the titles of lessons and guides.
@@ -80,15 +80,15 @@ def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
     """
     lessons, is_asked = context.get(LessonController), is_question_open(context)
     if slide_detours(context):
-        yield map(_what_if_passage, SUPPOSITIONS)
+        yield map(_what_if_article, SUPPOSITIONS)
     for path in catalog.lessons_in(catalog.shipped_folder()):
         catalog.read_listed_file(path)  # fills the cache for ``known_lessons``
         yield ()
     known = list(lessons.known_lessons())
-    yield passages.glossary_passages(() if is_asked else known)
+    yield articles.glossary_articles(() if is_asked else known)
     if not is_asked:
-        yield passages.question_passages()
-        yield from (passages.rule_passages(), passages.bug_passages(), passages.scenario_passages())
+        yield articles.question_articles()
+        yield from (articles.rule_articles(), articles.bug_articles(), articles.scenario_articles())
     unsolved = context.get(HomeworkController).unsolved_lessons()
     if (run := lessons.run) is not None and run.current.step.tasks:
         unsolved.append(run.lesson)
@@ -98,21 +98,21 @@ def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
             other.name in (lesson.name, *lesson.former_names) or other.title == lesson.title
             for other in unsolved
         )
-        yield [passages.lesson_passage(lesson, hides_summary=is_asked or is_unsolved)]
+        yield [articles.lesson_article(lesson, hides_summary=is_asked or is_unsolved)]
     for guide in chain(*guides_by_reader().values()):
         if guide != QUESTIONS_GUIDE:
-            parts = passages.guide_passages(guide)
+            parts = articles.guide_articles(guide)
             yield [attrs.evolve(part, text=part.title) if is_asked else part for part in parts]
 
 
-def watch(context: AppContext, run: Passage, back: Callable[[], object]) -> None:
+def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None:
     """Show the run of a scenario, a lesson or a bug, or that of an answer, which returns with ``back``."""
     if run.kind == "Question":
         watch_answer(context, raft_questions()[run.title], back)
     elif run.kind == "Bug" and not slide_detours(context):
         open_rules(context).watch(run.target)
     else:
-        open_passage(context, run)
+        open_article(context, run)
 
 
 def _skip_preparation(context: AppContext) -> None:
@@ -131,28 +131,28 @@ def _open_change(context: AppContext, change: str) -> None:
         open_rules(context).describe(change)
 
 
-def open_passage(context: AppContext, passage: Passage) -> None:
+def open_article(context: AppContext, article: Article) -> None:
     """Run a command, or show a text at its place."""
-    match passage.kind:
-        case "Command" if obstacle := obstacle_of(context.actions[passage.target]):
+    match article.kind:
+        case "Command" if obstacle := obstacle_of(context.actions[article.target]):
             context.session.show_status(obstacle)
         case "Command":
-            context.preferences.add_recent_command(passage.target)
-            context.actions[passage.target].trigger()
+            context.preferences.add_recent_command(article.target)
+            context.actions[article.target].trigger()
         case "Glossary":
-            context.show_in_panel(PanelId.GLOSSARY, passage.target)
+            context.show_in_panel(PanelId.GLOSSARY, article.target)
         case "Rule":
-            context.show_in_panel(PanelId.RULES, passage.target)
+            context.show_in_panel(PanelId.RULES, article.target)
         case "What if" | "Bug":
-            _open_change(context, passage.target)
+            _open_change(context, article.target)
         case "Scenario":
-            text = read_text(passage.target)
+            text = read_text(article.target)
             context.get(SessionOpener).open_text(
-                text, passage.title, lambda: _skip_preparation(context)
+                text, article.title, lambda: _skip_preparation(context)
             )
         case "Logs":
-            context.get(SessionOpener).position_wanted.emit(passage.target)
+            context.get(SessionOpener).position_wanted.emit(article.target)
         case "Lesson":
-            context.get(HomeController).open_lesson(passage.target)
+            context.get(HomeController).open_lesson(article.target)
         case "Guide" | "Question":
-            show_guides(context, passage.target, passage.title)
+            show_guides(context, article.target, article.title)

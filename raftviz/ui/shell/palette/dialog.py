@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetIt
 
 from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
 from raftviz.system.platforms.keyboard import key_text
-from raftviz.teaching.lookup.index import PassageIndex
-from raftviz.teaching.lookup.passages import GROUPS, Passage, guide_title
+from raftviz.teaching.lookup.articles import GROUPS, Article, guide_title
+from raftviz.teaching.lookup.index import ArticleIndex
 from raftviz.teaching.lookup.wording import asks_for_action
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -88,11 +88,11 @@ class CommandPalette(Dialog):
         self.rows.currentItemChanged.connect(lambda *_: self._describe())
         # Apply the style sheet now. Otherwise, Qt would calculate the size of the rows without it.
         self.rows.ensurePolished()
-        self.results: list[Passage] = []
+        self.results: list[Article] = []
         self._items: list[QTreeWidgetItem] = []
         """The row of each result. The other rows are headings."""
         self._lacks_answer = False
-        self._index: PassageIndex | None = None
+        self._index: ArticleIndex | None = None
         self._indexing = self._build_index()
         self._timer = QTimer(self)
         self._timer.timeout.connect(lambda: next(self._indexing, None))
@@ -103,15 +103,15 @@ class CommandPalette(Dialog):
     def _build_index(self) -> Iterator[None]:
         """Read the texts in short steps. Until the last step, the dialog finds only commands."""
         try:
-            index = PassageIndex()
+            index = ArticleIndex()
         except sqlite3.OperationalError:
             self.note.setText(ONLY_COMMANDS)
             self.note.show()
         else:
             self.destroyed.connect(lambda: index.close())  # noqa: PLW0108 - keeps the index alive
-            index.add(map(contents.command_passage, self._commands.values()))
-            for passages in contents.searchable_passages(self._context):
-                index.add(passages)
+            index.add(map(contents.command_article, self._commands.values()))
+            for articles in contents.searchable_articles(self._context):
+                index.add(articles)
                 yield
             self._index = index
         self._timer.stop()
@@ -126,7 +126,7 @@ class CommandPalette(Dialog):
         for _ in self._indexing:
             pass
 
-    def _find(self, typed: str) -> dict[str, list[Passage]]:
+    def _find(self, typed: str) -> dict[str, list[Article]]:
         """Return the results by their headings. Commands come first if the user names one, or wants to act."""
         self._lacks_answer = False
         if not self._is_question_open and (logs := contents.pasted_logs(typed)):
@@ -140,17 +140,17 @@ class CommandPalette(Dialog):
         hits = self._index.search(typed) if self._index and len(typed.strip()) > 1 else []
         commands = [hit for hit in hits if hit.kind == "Command"]
         named = [command for command in matching if is_named(typed, command)]
-        first = [*map(contents.command_passage, named[:_FIRST_COMMANDS])]
+        first = [*map(contents.command_article, named[:_FIRST_COMMANDS])]
         if asks_for_action(typed):
             first += commands
         texts = [hit for hit in hits if hit.kind != "Command"]
-        last = [*map(contents.command_passage, matching)]
+        last = [*map(contents.command_article, matching)]
         last += (hit for hit in commands if hit.target not in self._disabled)
-        groups: dict[str, list[Passage]] = {}
-        for passage in dict.fromkeys((*first, *texts, *last)):
-            is_further = first and texts and passage.kind == "Command" and passage not in first
-            groups.setdefault("More commands" if is_further else GROUPS[passage.kind], []).append(
-                passage
+        groups: dict[str, list[Article]] = {}
+        for article in dict.fromkeys((*first, *texts, *last)):
+            is_further = first and texts and article.kind == "Command" and article not in first
+            groups.setdefault("More commands" if is_further else GROUPS[article.kind], []).append(
+                article
             )
         if self._index and not self._is_question_open:
             self._lacks_answer = not (first or matching or GROUPS["Question"] in groups)
@@ -172,25 +172,25 @@ class CommandPalette(Dialog):
         self.rows.clear()
         bold = self.rows.font()
         bold.setBold(True)
-        for title, passages in self._find(typed).items():
+        for title, articles in self._find(typed).items():
             heading = QTreeWidgetItem(self.rows, [title])
             heading.setFlags(Qt.ItemFlag.NoItemFlags)
             heading.setFont(0, bold)
-            self.results += passages
-            self._items += map(self._add_row, passages)
+            self.results += articles
+            self._items += map(self._add_row, articles)
         self._select(0)
         self._describe()
 
-    def _add_row(self, passage: Passage) -> QTreeWidgetItem:
+    def _add_row(self, article: Article) -> QTreeWidgetItem:
         item = QTreeWidgetItem(
-            self.rows, [passage.text if passage.kind == "Rule" else passage.title]
+            self.rows, [article.text if article.kind == "Rule" else article.title]
         )
         item.setData(
-            0, Qt.ItemDataRole.AccessibleDescriptionRole, f"{passage.kind}: {passage.text}"
+            0, Qt.ItemDataRole.AccessibleDescriptionRole, f"{article.kind}: {article.text}"
         )
-        if passage.kind == "Command":
-            item.setText(1, "   ".join(map(key_text, self._commands[passage.target].shown_keys)))
-        elif passage.kind == "Guide" and passage.title != (guide := guide_title(passage.target)):
+        if article.kind == "Command":
+            item.setText(1, "   ".join(map(key_text, self._commands[article.target].shown_keys)))
+        elif article.kind == "Guide" and article.title != (guide := guide_title(article.target)):
             item.setText(1, guide)
         return item
 
@@ -200,7 +200,7 @@ class CommandPalette(Dialog):
         return next((at for at, other in enumerate(self._items) if other is item), -1)
 
     @property
-    def current(self) -> Passage | None:
+    def current(self) -> Article | None:
         """The result in the selected row. If no row is selected, this is None."""
         return self.results[self._number] if self._number >= 0 else None
 
@@ -209,11 +209,11 @@ class CommandPalette(Dialog):
             self.rows.setCurrentItem(self._items[number])
 
     def _describe(self) -> None:
-        passage = self.current
+        article = self.current
         paragraphs: list[str] = []
-        self.open_button.setVisible(passage is not None and passage.kind != "Command")
-        self.watch_button.setVisible(bool(passage and passage.run) and not self._is_question_open)
-        is_lesson = passage and passage.run and passage.run.kind == "Lesson"
+        self.open_button.setVisible(article is not None and article.kind != "Command")
+        self.watch_button.setVisible(bool(article and article.run) and not self._is_question_open)
+        is_lesson = article and article.run and article.run.kind == "Lesson"
         self.watch_button.setText(START_LESSON if is_lesson else WATCH_IT)
         if self._lacks_answer and self._number <= 0:
             chapters = dict.fromkeys(
@@ -221,12 +221,12 @@ class CommandPalette(Dialog):
             )
             links = (f'<a href="#{chapter}">{chapter}</a>' for chapter in chapters)
             paragraphs += NO_GOOD_MATCH, " · ".join(links) + "<br>"
-        elif passage is None:
+        elif article is None:
             paragraphs.append("Searching …" if self._timer.isActive() else NOTHING_FOUND)
-        if passage is not None:
-            for heading, text in ((passage.title, passage.text), *passage.sections):
+        if article is not None:
+            for heading, text in ((article.title, article.text), *article.sections):
                 paragraphs += [f"<b>{escape(heading)}</b>", *map(escape, text.splitlines())]
-            if passage.kind == "Command" and (action := self._context.actions.get(passage.target)):
+            if article.kind == "Command" and (action := self._context.actions.get(article.target)):
                 paragraphs.append(escape(obstacle_of(action)))
         style = "margin: 0 0 8px 0; line-height: 125%"
         self.about.setHtml("".join(f'<p style="{style}">{text}</p>' for text in paragraphs))
@@ -246,25 +246,25 @@ class CommandPalette(Dialog):
         """Open the same result, however fast the user has typed. The name of a command needs no index."""
         self._finish_search()
         if self._index is None:
-            passage = self.current
-            if passage is None or (
-                passage.kind == "Command"
-                and not is_named(self.line.text(), self._commands[passage.target])
+            article = self.current
+            if article is None or (
+                article.kind == "Command"
+                and not is_named(self.line.text(), self._commands[article.target])
             ):
                 self.finish_index()
         self._run_current()
 
     def _run_current(self) -> None:
-        if (passage := self.current) is None:
+        if (article := self.current) is None:
             return
         self._leave()
-        if passage.kind == "Command" and passage.target not in self._context.actions:
-            self._commands[passage.target].run(self._context)
+        if article.kind == "Command" and article.target not in self._context.actions:
+            self._commands[article.target].run(self._context)
         else:
-            contents.open_passage(self._context, passage)
+            contents.open_article(self._context, article)
 
     def _watch(self) -> None:
-        context, typed, passage = self._context, self.line.text(), self.current
+        context, typed, article = self._context, self.line.text(), self.current
         home = context.get(HomeController)
         was_home = home.is_shown
 
@@ -272,13 +272,13 @@ class CommandPalette(Dialog):
             if was_home:
                 home.show()
             context.actions["palette"].trigger()
-            [*context.window.findChildren(CommandPalette)][-1].restore(typed, passage)
+            [*context.window.findChildren(CommandPalette)][-1].restore(typed, article)
 
-        if passage is not None and passage.run is not None:
+        if article is not None and article.run is not None:
             self._leave()
-            contents.watch(context, passage.run, search_again)
+            contents.watch(context, article.run, search_again)
 
-    def restore(self, typed: str, selected: Passage | None) -> None:
+    def restore(self, typed: str, selected: Article | None) -> None:
         """Show an earlier search again."""
         self.line.setText(typed)
         self.finish_index()

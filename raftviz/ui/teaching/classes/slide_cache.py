@@ -17,19 +17,19 @@ from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
-from raftviz.tools.experiments.sweep import run_story
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.slide_outline import SlideOutline, with_clients
+from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.classes.picture_view import picture_pixmap
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines, story_outline
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
 from raftviz.ui.teaching.share.stop_painter import page_picture
-from raftviz.ui.teaching.stories.session import ContinuationSession
 
 PREVIEW = QSize(640, 400)
 
@@ -175,8 +175,8 @@ class SlideCache(QObject):
 
 def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
     """Return a picture of the cluster at the start of a slide."""
-    if (state := prepared.stops[0].state) and (story := state.current.story):
-        return page_picture(StopPage(title, result=run_story(story, story.start)), PREVIEW, LIGHT)
+    if (state := prepared.stops[0].state) and (study := state.current.study):
+        return page_picture(StopPage(title, result=run_study(study, study.start)), PREVIEW, LIGHT)
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
     if not prepared.has_cluster or prepared.picture == "figure":

@@ -11,7 +11,7 @@ from raftviz.core.sim.details import Details
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.slide_outline import SlideOutline, slide_outline
-from raftviz.ui.teaching.stories.session import ContinuationSession
+from raftviz.ui.stories.session import ContinuationSession
 
 _MOST_STOPS = 40
 """Of a slide with more stops, about this number are looked at."""

@@ -413,8 +413,8 @@ class SlideShow(QObject):
             is_same_step = (
                 following and following[0].state and following[0].state.number == run.number
             )
-            if not run.current.is_done or (run.current.story and is_same_step):
-                return "move the sliders" if run.current.story else "play on"
+            if not run.current.is_done or (run.current.study and is_same_step):
+                return "move the sliders" if run.current.study else "play on"
             return leave if run.number == shown.steps[-1] else "show the next step"
         is_last = shown is None or self._index + 1 == len(shown.stops)
         return leave if is_last else "play on"

@@ -7,8 +7,8 @@ from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.stories.player import StorySearch
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
-from raftviz.ui.teaching.stories.player import StorySearch
 
 SEARCHING = "raftviz is searching for the effects …"
 

@@ -11,9 +11,9 @@ from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
 from raftviz.ui.teaching.classes.what_if.detours import BACK
-from raftviz.ui.teaching.stories.player import StoryPlayer, StorySearch
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QScrollArea, QWidget
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.teaching.stories.player import StoryPlayer
+from raftviz.ui.stories.player import StoryPlayer
 
 WATCH = "Watch what this causes"
 

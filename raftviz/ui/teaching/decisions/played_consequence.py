@@ -19,9 +19,9 @@ from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.consequences.future import harms_of
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
-from raftviz.ui.teaching.stories.ending_tables import ending_tables, harm_tables
-from raftviz.ui.teaching.stories.session import ContinuationSession
-from raftviz.ui.teaching.stories.story import RunEnding, SideStory
+from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import RunEnding, SideStory
 
 UNCOVERED = "Now you see all servers."
 

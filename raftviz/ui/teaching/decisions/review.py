@@ -9,9 +9,9 @@ from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import Continuation, find_consequence
 from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.stories.player import StoryPlayer, StorySearch
+from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.decisions.played_consequence import UNCOVERED, of_decision
-from raftviz.ui.teaching.stories.player import StoryPlayer, StorySearch
-from raftviz.ui.teaching.stories.session import ContinuationSession
 
 
 def decision_story(

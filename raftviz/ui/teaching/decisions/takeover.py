@@ -12,8 +12,8 @@ from raftviz.core.sim.world import World
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.stories.player import StoryPlayer
 from raftviz.ui.teaching.decisions.review import decision_story, show_review
-from raftviz.ui.teaching.stories.player import StoryPlayer
 
 _MOST_TELLING = (d.STEP_DOWN, d.VOTE, d.LEAD, d.DELETE, d.COMMIT, d.ACCEPT, d.SAVE)
 """If a message leads to several decisions, the user makes the first of these."""

@@ -12,8 +12,8 @@ from raftviz.ui.base.widgets.card import Card
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.stories.player import StoryPlayer
-from raftviz.ui.teaching.stories.story import SideStory
+from raftviz.ui.stories.player import StoryPlayer
+from raftviz.ui.stories.story import SideStory
 
 BACK_TO_ANSWER = "Back to the answer"
 

@@ -390,12 +390,12 @@ class LessonPanel(View):
             self.sliders.hide()
             self.sliders.deleteLater()
             self.sliders = None
-        if run is None or (story := run.current.story) is None:
+        if run is None or (study := run.current.study) is None:
             return
         if self.sliders is None:
             from raftviz.ui.teaching.lessons.step_sliders import StepSliders  # noqa: PLC0415 - slow to import
 
-            self.sliders = StepSliders(self._context, run, story, self)
+            self.sliders = StepSliders(self._context, run, study, self)
             self._page.widgets.new_sliders = self.sliders.new_column
             self._page.widgets.sample_sliders = self.sliders.sample_column
             # The sliders must first show the result, whose length decides its type size.

@@ -22,8 +22,8 @@ from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
 from raftviz.ui.stage.caption.widget import Caption
 from raftviz.ui.stage.ring.partition_planner import HOW_TO_PARTITION
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.stories.session import ContinuationSession
 
 _SCALE = 1.25
 

@@ -10,7 +10,7 @@ from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.step_progress import Answer
-    from raftviz.ui.teaching.stories.player import StoryPlayer
+    from raftviz.ui.stories.player import StoryPlayer
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -47,8 +47,8 @@ class SideTrips(QObject):
 
     def offer(self, answer: "Answer") -> None:
         """Search for what a wrong decision causes, while the student reads its verdict."""
+        from raftviz.ui.stories.player import StoryPlayer
         from raftviz.ui.teaching.decisions.review import decision_story
-        from raftviz.ui.teaching.stories.player import StoryPlayer
 
         assert answer.decision is not None
         self.close()
@@ -78,8 +78,8 @@ class SideTrips(QObject):
 
     def play_belief(self, answer: "Answer", variant: str) -> None:
         """Play the story of a bug that an answer implies."""
+        from raftviz.ui.stories.player import StoryPlayer
         from raftviz.ui.teaching.decisions.played_consequence import of_belief
-        from raftviz.ui.teaching.stories.player import StoryPlayer
 
         self.close()
         review = StoryPlayer(self._context, self)

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.tools.experiments.stories import SliderStory
+from raftviz.tools.experiments.studies import SliderStudy
 from raftviz.ui.base.qt.key_events import held_modifiers
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -21,9 +21,9 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_numbers_with_words
 from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
-from raftviz.ui.tools.experiments.story_controller import StoryController
-from raftviz.ui.tools.experiments.story_sliders import StorySliders
-from raftviz.ui.tools.experiments.story_view import StoryView, timeline_key
+from raftviz.ui.tools.experiments.study_controller import StudyController
+from raftviz.ui.tools.experiments.study_sliders import StudySliders
+from raftviz.ui.tools.experiments.study_view import StudyView, timeline_key
 
 _MOVES: dict[int, int] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
 _CHOICES: dict[int, int] = {Qt.Key.Key_Up: 0, Qt.Key.Key_Down: -1}
@@ -39,25 +39,25 @@ class StepSliders(Overlay):
     """Covers the stage while ``run`` is in a step with sliders. ``panel`` shows the text of this step."""
 
     def __init__(
-        self, context: AppContext, run: LessonRun, story: SliderStory, panel: QWidget
+        self, context: AppContext, run: LessonRun, study: SliderStudy, panel: QWidget
     ) -> None:
         self._stage = context.get(Stage).parentWidget() or context.get(Stage)
         super().__init__(self._stage)
         self._lessons, self._session = context.get(LessonController), context.session
         self._run, self._panel, self._theme = run, panel, LIGHT
-        self.controller = StoryController(story, run.current.slider_positions or None, self)
-        self.view = view = StoryView(self.controller)
+        self.controller = StudyController(study, run.current.slider_positions or None, self)
+        self.view = view = StudyView(self.controller)
         for timeline in (view.timeline, view.kept):  # Opening their run would close the lesson.
             timeline.setEnabled(False)
             timeline.setAccessibleDescription("")
             timeline.unsetCursor()
-        self.key = text_label(timeline_key(story), tone="muted")
+        self.key = text_label(timeline_key(study), tone="muted")
         page = QWidget()
         column_layout(page, (view, 1), self.key, margins=8)
         column_layout(self, shrinking_area(page), margins=0)
         self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
-        self.column: StorySliders | None = None
-        self._samples: dict[tuple[int, ...], StoryController] = {}
+        self.column: StudySliders | None = None
+        self._samples: dict[tuple[int, ...], StudyController] = {}
         self._chosen = 0
         """The index of the slider that the arrow keys move."""
         self._focused: QWidget | None = None
@@ -78,7 +78,7 @@ class StepSliders(Overlay):
     @property
     def is_current(self) -> bool:
         """Whether the open lesson still shows these sliders."""
-        return self._lessons.run is self._run and self._run.current.story is self.controller.story
+        return self._lessons.run is self._run and self._run.current.study is self.controller.study
 
     def area(self) -> QRect:
         """Return the stage's card without its border."""
@@ -86,16 +86,16 @@ class StepSliders(Overlay):
 
     def new_column(self) -> QWidget:
         """Return the sliders and their result for another page of the step."""
-        self.column = StorySliders(self.controller)
+        self.column = StudySliders(self.controller)
         return self.column
 
     def sample_column(self, positions: tuple[int, ...]) -> QWidget:
         """Return sliders with the result of other positions, so that a slide can measure them."""
         if positions not in self._samples:
-            self._samples[positions] = StoryController(
-                self.controller.story, positions or None, self
+            self._samples[positions] = StudyController(
+                self.controller.study, positions or None, self
             )
-        return StorySliders(self._samples[positions])
+        return StudySliders(self._samples[positions])
 
     def follow(self, theme: Theme) -> None:
         """Show the positions that the step's progress has, for example after *Show me* or at a slide's stop."""
@@ -107,7 +107,7 @@ class StepSliders(Overlay):
         for widget in (self.view.keep_button, self.key):
             widget.setHidden(audience.sees_slide)
         self._folding = self._run.folding
-        controller.set_positions(self._run.current.slider_positions or controller.story.start)
+        controller.set_positions(self._run.current.slider_positions or controller.study.start)
         if audience.sees_slide:  # The size of a slide's text depends on the result.
             controller.finish()
         self._follow_session()

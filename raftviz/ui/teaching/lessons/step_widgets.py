@@ -89,12 +89,12 @@ class StepWidgets:
         self.hint = None
         texts = self._slide_texts(run, text)
         step, at = run.current if run else None, text.question
-        if text.tells_events and not (step and (step.story or (step.question and at is not None))):
+        if text.tells_events and not (step and (step.study or (step.question and at is not None))):
             texts.append(label := text_label())
             label.setObjectName(EVENT_LABEL)
         if run is None or step is None:
             return SlideColumn(texts)
-        sliders = [self.new_sliders()] if step.story and step.question is None else []
+        sliders = [self.new_sliders()] if step.study and step.question is None else []
         # The lesson reaches another stop before its text does.
         if at is None or not (at in step.answers or (step.question and at == step.block_index)):
             return SlideColumn(texts, sliders, has_sliders=bool(sliders))
@@ -107,12 +107,12 @@ class StepWidgets:
     def slide_sample(self, run: LessonRun | None, text: SlideText, event: str = "") -> SlideColumn:
         """Return a column without controls for any stop. ``event`` is the sentence about its last event."""
         texts, step, question = self._slide_texts(run, text), text.step, text.asked
-        if text.tells_events and not (step and step.story):
+        if text.tells_events and not (step and step.study):
             texts.append(text_label(event or _USUAL_EVENT))
         if run is None or step is None:
             return SlideColumn(texts)
         # The lesson can reach another step before its text does.
-        has_sliders = step.story and step.story is run.current.story and step.question is None
+        has_sliders = step.study and step.study is run.current.study and step.question is None
         sliders = [self.sample_sliders(step.slider_positions)] if has_sliders else []
         if question is None:
             return SlideColumn(texts, sliders, has_sliders=bool(sliders))
@@ -152,7 +152,7 @@ class StepWidgets:
             if self._lessons.side_trips.is_about(answer):
                 return [*self._cards(step.step.blocks[at], at, run)]
         # Words that stand alone below the lines explain a result, and have the room for it.
-        is_alone = not (step.story or any(is_work(step.block_at(at)) for at in folding.blocks))
+        is_alone = not (step.study or any(is_work(step.block_at(at)) for at in folding.blocks))
         scale = self._size(EXPLANATION_SCALE if is_alone and folding.folded else PROSE_SCALE)
         for at, block in enumerate(step.step.blocks):
             if (is_narration(block) or is_work(block)) and at not in folding.blocks:
@@ -168,7 +168,7 @@ class StepWidgets:
                 widgets += self._cards(block, at, run)
         # The lines keep their places while one is open, and never push sliders down.
         lines = self._lines(run.passages.opened.folding if run.passages.opened else folding, run)
-        return [*widgets, *lines] if step.story else [*lines, *widgets]
+        return [*widgets, *lines] if step.study else [*lines, *widgets]
 
     def _lines(self, folding: Folding, run: LessonRun) -> Iterator[QWidget]:
         earlier = [text for text in folding.folded if text not in folding.later]
@@ -179,7 +179,7 @@ class StepWidgets:
     def _add_task(self, task: Task, at: int, run: LessonRun, card: cards.TaskCard) -> None:
         card.add_task(task, self._lessons, done=at in run.current.done_tasks)
         card.add_stopwatch(partial(stopwatch_text, run.current, at, run.session))
-        if isinstance(task, SliderTask) and run.current.story:
+        if isinstance(task, SliderTask) and run.current.study:
             card.add(8, self.new_sliders())
 
     def _card_for(self, title: str, widgets: list[QWidget]) -> cards.TaskCard:
@@ -224,8 +224,8 @@ class StepWidgets:
 
     def _footnotes(self, run: LessonRun) -> Iterator[QWidget]:
         """Yield the limits of the sliders' model, and a link to each Python exercise of a finished step."""
-        if (story := run.current.story) and story.omits:
-            yield text_label(f"What the model leaves out: {story.omits}", tone="muted")
+        if (study := run.current.study) and study.omits:
+            yield text_label(f"What the model leaves out: {study.omits}", tone="muted")
         if run.lesson.has_work and run.current.is_done:
             for task in run.current.step.all(WritingTask):
                 yield cards.WritingLink(task, self.theme, self._lessons)
@@ -242,7 +242,7 @@ class StepWidgets:
     def _cards(self, block: Block, at: int, run: LessonRun) -> Iterator[QWidget]:
         """Yield the widgets for the block with the index ``at``. Most blocks have one widget or none."""
         match block:
-            case SliderBlock() if run.current.story and not block.story.goal:
+            case SliderBlock() if run.current.study and not block.study.goal:
                 yield self.new_sliders()
             case Bugfix():
                 yield cards.CodeComparison(

@@ -135,7 +135,7 @@ class HomeworkPageExport:
         return {"steps": steps}
 
     def _stage(self, run: LessonRun, part: StepPart, panels: PagePanels) -> dict[str, Any]:
-        if part.start.state.current.story or not run.lesson.has_cluster:
+        if part.start.state.current.study or not run.lesson.has_cluster:
             return {"playback": []}
         answer = part.answer
         tapped = tapped_answers(run, part, answer) if answer else {}
@@ -183,7 +183,7 @@ def _earned(item: AssignmentItem, questions: int) -> list[float]:
 def _words(run: LessonRun, part: StepPart, before: StepPart | None) -> dict[str, Any]:
     """Return the texts of a part, and how it follows the part ``before`` it in its step."""
     step, played = part.start.state.current, played_blocks(part)
-    pictures = {**run.lesson.pictures, **prepared_pictures(step.story)}
+    pictures = {**run.lesson.pictures, **prepared_pictures(step.study)}
     texts = [*filter(None, map(_text, narrated_blocks(part)))]
     texts += omission_texts(step.step, ()) if before is None else ()
     return {

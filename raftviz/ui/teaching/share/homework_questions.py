@@ -17,6 +17,7 @@ from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
 from raftviz.ui.teaching.lessons.point_answers import (
@@ -26,7 +27,6 @@ from raftviz.ui.teaching.lessons.point_answers import (
 )
 from raftviz.ui.teaching.share.page_html import text_tree
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
-from raftviz.ui.teaching.stories.story import SideStory
 
 Preparing = Generator[None, None, dict[str, object]]
 

@@ -18,7 +18,7 @@ from raftviz.core.explain.pages.page_builder import violation_page
 from raftviz.core.explain.point import point_at
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.glossary import plain_meaning
-from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.held_event import HOLD_S
@@ -116,7 +116,7 @@ class PageExport:
         slides, first = [], next((run for run in self._runs if run.has_cluster), self._runs[0])
         for run in self._runs:
             self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
-            pictured = attrs.evolve(run, pictures={**run.pictures, **prepared_pictures(run.story)})
+            pictured = attrs.evolve(run, pictures={**run.pictures, **prepared_pictures(run.study)})
             slides += [(yield from self._slide(pictured, _bookmarks(run)))]
         try:
             whole = page_file.whole_runs(first.stretches)
@@ -181,7 +181,7 @@ class PageExport:
             "forks": forks,
             "passages": [*_passages(run, first)],
             "lesson": run.lesson,
-            "hasSliders": run.story is not None,
+            "hasSliders": run.study is not None,
             "proof": [text_tree(line, {}) for line in run.proof],
         }
 
@@ -225,7 +225,7 @@ class PageExport:
             yield
         hidden = (_OF_DETAILS[detail] for detail in _OF_DETAILS.keys() - run.secrecy.details)
         self._kinds[-1] |= stage.kinds.difference(*hidden)
-        for line in sentences.story(run.secrecy):
+        for line in sentences.chronicle(run.secrecy):
             place = _place(stretch, stretch.moment(line.number + 1))
             chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
         # A counterexample has a bookmark with the title of its violation.
@@ -363,7 +363,7 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
 def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
     """Yield the title of each enabled bug that no lesson hides, the correct behavior, the mistake and its effect."""
     for variant in filter(None, map(known_variant, moment.named_variants)):
-        yield title_of(variant.name), *story_of(variant)
+        yield title_of(variant.name), *description_parts(variant)
 
 
 def _passages(run: SharedRun, stretch: Stretch) -> Iterator[dict[str, object]]:

@@ -1,9 +1,10 @@
-"""Lists what a shared page says in words: the sentence below the stage, its steps, and the story."""
+"""Lists what a shared page says in words: the sentence below the stage, its steps, and the chronicle."""
 
 from collections.abc import Iterator, Sequence
 
 import attrs
 
+from raftviz.core.explain.chronicle import Chronicle, ChronicleLine
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.outcomes import (
@@ -14,7 +15,6 @@ from raftviz.core.explain.outcomes import (
     silence,
 )
 from raftviz.core.explain.point import StagePoint, point_at
-from raftviz.core.explain.story import Story, StoryLine
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests
@@ -36,7 +36,7 @@ To save time, such a page also omits the values of heartbeats, and messages that
 """
 
 _MOST_LINES = 1_000
-"""The story of a page begins with the line before this number of lines."""
+"""The chronicle of a page begins with the line before this number of lines."""
 
 _REPEATED = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id, ALREADY_DURABLE.id})
 """The ids of frequent reasons whose sentences name no entry."""
@@ -173,8 +173,8 @@ class SentenceTracks:
             number(decision_line(moment)) if has_steps and last else 0,
         )
 
-    def story(self, secrecy: Secrecy) -> Iterator[StoryLine]:
-        """Yield the lines of the story that are about events of the page, with the headings of their terms."""
+    def chronicle(self, secrecy: Secrecy) -> Iterator[ChronicleLine]:
+        """Yield the lines of the chronicle that are about events of the page, with the headings of their terms."""
         stretch, heading = self._stretch, None
         lines = self._lines(stretch.moment(stretch.end.count))
         for secret in sorted(self._secret.values(), key=lambda moment: -moment.count):
@@ -189,5 +189,5 @@ class SentenceTracks:
                 yield attrs.evolve(line, phrase=phrase)
                 heading = None
 
-    def _lines(self, moment: Moment) -> list[StoryLine]:
-        return Story(self._milestones, moment.branch).lines(moment, most=_MOST_LINES)
+    def _lines(self, moment: Moment) -> list[ChronicleLine]:
+        return Chronicle(self._milestones, moment.branch).lines(moment, most=_MOST_LINES)

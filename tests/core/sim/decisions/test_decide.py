@@ -6,9 +6,9 @@ import pytest
 
 from raftviz.core.explain import decision_text
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.chronicle import Chronicle
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.story import Story
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
@@ -63,9 +63,9 @@ def test_the_sentence_names_the_decision_and_does_not_defend_it() -> None:
     )
 
 
-def test_the_story_names_the_decision() -> None:
+def test_the_chronicle_names_the_decision() -> None:
     session = played(DOUBLE_VOTE)
-    lines = Story(session.milestones, session.branch).lines(session.moment)
+    lines = Chronicle(session.milestones, session.branch).lines(session.moment)
     assert any("your decision" in line.text for line in lines)
 
 

@@ -1,11 +1,11 @@
-"""Lines of several groups of Raft, or of several runs of a cluster, are not read as one story."""
+"""Lines of several groups of Raft, or of several runs of a cluster, are not read as one account."""
 
 import pytest
 
 from raftviz.extras.report.conclusions import continuity, proofs
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.sentences.leader_sentences import MIXED_GROUPS
-from tests.extras.report.log_stories import at, story_of
+from tests.extras.report.log_accounts import account_of, at
 
 FIRST = [at(1, "a1 received MsgVoteResp from b2 at term 4"), at(1, "a1 became leader at term 4")]
 
@@ -28,13 +28,16 @@ def wins(seconds):
     ],
 )
 def test_leaders_of_two_runs_are_no_violation(tmp_path, rest, doubt):
-    story = story_of(tmp_path, "etcd", *FIRST, *rest)
-    assert (story.violations, [suspicion.doubt for suspicion in story.suspicions]) == ([], [doubt])
+    account = account_of(tmp_path, "etcd", *FIRST, *rest)
+    assert (account.violations, [suspicion.doubt for suspicion in account.suspicions]) == (
+        [],
+        [doubt],
+    )
 
 
 def test_terms_of_two_runs_are_no_violation(tmp_path):
     again = ["Second attempt", at(9, "a1 became candidate at term 2")]
-    assert not story_of(tmp_path, "etcd", *FIRST, *again).violations
+    assert not account_of(tmp_path, "etcd", *FIRST, *again).violations
 
 
 @pytest.mark.parametrize(
@@ -46,7 +49,7 @@ def test_terms_of_two_runs_are_no_violation(tmp_path):
     ],
 )
 def test_two_leaders_in_a_continuous_log_are_a_violation(tmp_path, lines):
-    assert len(story_of(tmp_path, "etcd", *lines).violations) == 1
+    assert len(account_of(tmp_path, "etcd", *lines).violations) == 1
 
 
 def member(seconds, server, term=None):
@@ -69,8 +72,8 @@ NAMED = [*member(0, "a1"), *member(0, "c3"), *FIRST, at(1, "c3 became follower a
     ],
 )
 def test_two_leaders_of_a_named_cluster_are_a_violation_across_a_restart(tmp_path, rest):
-    story = story_of(tmp_path, "etcd", *NAMED, *rest)
-    assert [violation.property.name for violation in story.violations] == ["election_safety"]
+    account = account_of(tmp_path, "etcd", *NAMED, *rest)
+    assert [violation.property.name for violation in account.violations] == ["election_safety"]
 
 
 @pytest.mark.parametrize(
@@ -79,8 +82,8 @@ def test_two_leaders_of_a_named_cluster_are_a_violation_across_a_restart(tmp_pat
     ids=["wipe", "backup"],
 )
 def test_lost_data_explains_two_leaders_of_a_named_cluster(tmp_path, starts):
-    story = story_of(tmp_path, "etcd", *NAMED, *starts, wins(5))
-    assert (story.violations, story.suspicions[-1].doubt) == ([], proofs.LOST_DATA)
+    account = account_of(tmp_path, "etcd", *NAMED, *starts, wins(5))
+    assert (account.violations, account.suspicions[-1].doubt) == ([], proofs.LOST_DATA)
 
 
 @pytest.mark.parametrize(
@@ -93,16 +96,16 @@ def test_lost_data_explains_two_leaders_of_a_named_cluster(tmp_path, starts):
 )
 def test_mixed_groups_have_no_common_state(tmp_path, texts):
     lines = [at(1 + step / 10, f"2 {text}") for step, text in enumerate(texts)]
-    story = story_of(tmp_path, "etcd", *lines)
-    assert [statement.text for statement in LogReport(story).headlines()] == [
+    account = account_of(tmp_path, "etcd", *lines)
+    assert [statement.text for statement in LogReport(account).headlines()] == [
         MIXED_GROUPS.format("Server 2")
     ]
-    assert [*story.outages, *story.elections, *story.violations] == []
+    assert [*account.outages, *account.elections, *account.violations] == []
 
 
 def test_a_victory_in_one_of_the_groups_is_told(tmp_path):
     lines = at(1, "2 became leader at term 8"), at(2, "2 became leader at term 3")
-    told = LogReport(story_of(tmp_path, "etcd", *lines)).sentences()
+    told = LogReport(account_of(tmp_path, "etcd", *lines)).sentences()
     assert told[0].text == "Server 2 became the leader of term 8 in one of the groups or runs."
 
 
@@ -111,8 +114,8 @@ def test_named_groups_are_clusters(tmp_path, form):
     lines = [
         at(server, f"{form.format(server)} {server} became leader at term 3") for server in (1, 2)
     ]
-    story = story_of(tmp_path, "etcd", *lines)
-    assert (story.log.title, story.violations) == ("cluster 2", [])
+    account = account_of(tmp_path, "etcd", *lines)
+    assert (account.log.title, account.violations) == ("cluster 2", [])
 
 
 def test_whole_seconds_give_no_span_in_milliseconds(tmp_path):
@@ -121,4 +124,4 @@ def test_whole_seconds_give_no_span_in_milliseconds(tmp_path):
         "raft2026/01/06 10:00:01 INFO: a1 became candidate at term 2",
         "raft2026/01/06 10:00:01 INFO: a1 became leader at term 2",
     )
-    assert "cover less than" in LogReport(story_of(tmp_path, "etcd", *lines)).summary()[0]
+    assert "cover less than" in LogReport(account_of(tmp_path, "etcd", *lines)).summary()[0]

@@ -61,7 +61,7 @@ RESETS = {
 @pytest.mark.parametrize(("first", "time", "second"), RESETS.values(), ids=RESETS)
 def test_terms_that_begin_again_are_another_cluster(read, first, time, second):
     found = read(lines(SPRING, *first), lines(time, *second))
-    assert [len(part.story.log) for part in (*found.earlier, found)] == [len(first), len(second)]
+    assert [len(part.account.log) for part in (*found.earlier, found)] == [len(first), len(second)]
 
 
 ONE_CLUSTER = {
@@ -90,7 +90,7 @@ def test_a_vote_and_its_arrival_show_a_wrong_clock_and_no_reset(read):
 def test_a_line_without_a_term_belongs_to_the_cluster_that_follows_at_once(read):
     early = "b2 stepped down to follower since quorum is not active"
     found = read(lines(SPRING, *wins("a1", 7)), lines(WINTER, early, *wins("b2", 7)))
-    assert len(found.story.log) == 3
+    assert len(found.account.log) == 3
 
 
 @pytest.mark.parametrize("term", [7, 8])

@@ -3,8 +3,8 @@
 import re
 from pathlib import Path
 
+from raftviz.extras.report.account import ClusterAccount
 from raftviz.extras.report.log_report import LogReport
-from raftviz.extras.report.story import ClusterStory
 from tests.extras.report.sample_logs import cluster_logs
 
 A, B, C = "a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"
@@ -20,9 +20,9 @@ def etcd(folder: Path, *lines: tuple[float, str, str], level: str = "info") -> L
         time = f"2026-05-06T07:{8 + int(seconds // 60):02}:{seconds % 60:06.3f}Z"
         line = f'{{"level":"{level}","ts":"{time}","msg":"{message}"}}\n'
         texts[IDS[server]] = texts.get(IDS[server], "") + line
-    story = ClusterStory(cluster_logs(folder, **texts)[-1])
-    list(story.reading())
-    return LogReport(story)
+    account = ClusterAccount(cluster_logs(folder, **texts)[-1])
+    list(account.reading())
+    return LogReport(account)
 
 
 def campaign(at: float, server: str, term: int) -> list[tuple[float, str, str]]:

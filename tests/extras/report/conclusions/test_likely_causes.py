@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.extras.report.log_report import LogReport
 from tests.extras.report.conclusions.log_lines import closed, etcd, start, victory
-from tests.extras.report.log_stories import at, story_of
+from tests.extras.report.log_accounts import account_of, at
 
 ELECTIONS = [*victory(1, "A", 5, "B"), *victory(20, "B", 6, "C")]
 
@@ -73,5 +73,5 @@ def test_a_write_of_an_unknown_server_makes_only_the_cause_a_guess(tmp_path):
         at(20.1, "b2 became leader at term 8"),
         at(75, "sync duration of 1m, expected less than 1s", "wal"),
     )
-    began = LogReport(story_of(tmp_path, "etcd", *lines)).sentences()[0]
+    began = LogReport(account_of(tmp_path, "etcd", *lines)).sentences()[0]
     assert ("guess" in began.text, began.basis) == (True, "concluded")

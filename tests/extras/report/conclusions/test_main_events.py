@@ -33,7 +33,7 @@ def read(tmp_path):
 )
 def test_a_resignation_has_its_term_and_its_cause(read, cause, why):
     resigns = f"Completed transition to ResignedState(localId=2, epoch=41){FROM_LEADER}"
-    leaderships = read(KAFKA, {1: cause, 2: resigns}).story.leaderships
+    leaderships = read(KAFKA, {1: cause, 2: resigns}).account.leaderships
     assert [(led.term, led.why) for led in leaderships] == [(41, why)]
 
 

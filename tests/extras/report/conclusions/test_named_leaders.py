@@ -34,8 +34,8 @@ def read(tmp_path):
 
 
 def shown_roles(found):
-    states = LogStates(found.story)
-    return [states.state_in(sight).get("role") for sight in found.story.log.sights()]
+    states = LogStates(found.account)
+    return [states.state_in(sight).get("role") for sight in found.account.log.sights()]
 
 
 @pytest.mark.parametrize("line", OF_ANY_SERVER)
@@ -59,4 +59,4 @@ def test_a_line_of_followers_shows_a_follower(read, line):
 
 def test_a_leader_that_announces_its_other_name_remains_the_leader(read):
     victory = PLAIN(1, "[INFO]  agent.server.raft: election won: term=7 tally=2")
-    assert read(victory, PLAIN(2, ELECTED)).story.state.leader.term == 7
+    assert read(victory, PLAIN(2, ELECTED)).account.state.leader.term == 7

@@ -71,13 +71,13 @@ SUSPICIOUS = {
 @pytest.mark.parametrize(("lines", "doubt"), SUSPICIOUS.items())
 def test_a_suspicion_is_no_violation(tmp_path, lines, doubt):
     opening = read(tmp_path, lines)
-    assert [finding.doubt for finding in opening.report.story.suspicions] == [doubt]
+    assert [finding.doubt for finding in opening.report.account.suspicions] == [doubt]
     assert opening.report.violations == opening.session.checker.violations == []
 
 
 def test_a_term_that_was_not_stored_does_not_excuse_two_leaders(tmp_path):
-    story = read(tmp_path, "S1 leader T2, S2 T2, S2 start, S2 T0, S2 leader T2").report.story
-    assert [finding.property.name for finding in story.violations] == ["election_safety"]
+    account = read(tmp_path, "S1 leader T2, S2 T2, S2 start, S2 T0, S2 leader T2").report.account
+    assert [finding.property.name for finding in account.violations] == ["election_safety"]
 
 
 @pytest.mark.parametrize(("between", "count"), [("the test restarts a server", 1), ("...", 0)])
@@ -108,8 +108,8 @@ CLEAN = {
 @pytest.mark.parametrize(("lines", "rules"), CLEAN.items())
 def test_correct_lines_are_not_even_suspicious(tmp_path, lines, rules):
     opening = read(tmp_path, lines, rules)
-    story = opening.report.story
-    assert story.violations == story.suspicions == opening.session.checker.violations == []
+    account = opening.report.account
+    assert account.violations == account.suspicions == opening.session.checker.violations == []
 
 
 def test_a_saved_recording_keeps_exactly_its_violations(tmp_path):
@@ -127,7 +127,7 @@ def test_a_filtered_log_can_hide_a_start(tmp_path):
         "2026-05-06 07:08:01.1 I | raft: a1 became leader at term 7\n"
         "2026-05-06 07:08:09.2 I | raft: a1 became follower at term 4\n"
     )
-    assert [finding.doubt for finding in opened(path).report.story.suspicions] == [
+    assert [finding.doubt for finding in opened(path).report.account.suspicions] == [
         proofs.UNSEEN_START
     ]
 

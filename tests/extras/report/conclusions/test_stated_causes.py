@@ -3,13 +3,13 @@
 import pytest
 
 from raftviz.extras.report.log_report import LogReport
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_accounts import account_of
 
 SILENT = "10:00:00 [WARN] raft: Failed to contact b:8300 in 48h10m0.5s"
 
 
 def report(folder, *lines):
-    return "\n".join(LogReport(story_of(folder, "hashicorp-raft", *lines)).as_text())
+    return "\n".join(LogReport(account_of(folder, "hashicorp-raft", *lines)).as_text())
 
 
 def test_the_report_says_how_long_a_server_has_not_responded(tmp_path):
@@ -24,19 +24,19 @@ def test_the_advice_begins_before_the_last_response(tmp_path, day, since):
 
 
 def test_a_time_of_syslog_without_a_host_hides_no_time(tmp_path):
-    assert story_of(tmp_path, "hashicorp-raft", f"Jan 06 10:00:00 2026/01/06 {SILENT}").has_dates
+    assert account_of(tmp_path, "hashicorp-raft", f"Jan 06 10:00:00 2026/01/06 {SILENT}").has_dates
 
 
 def test_a_request_for_a_vote_shows_an_election(tmp_path):
     line = (
         "2026/01/06 10:00:00 INFO: a1 [logterm: 1, index: 2] sent MsgVote request to b2 at term 7"
     )
-    assert [election.term for election in story_of(tmp_path, "etcd", line).elections] == [7]
+    assert [election.term for election in account_of(tmp_path, "etcd", line).elections] == [7]
 
 
 def test_a_slow_sync_is_a_slow_disk_with_any_prefix(tmp_path):
     line = "2026/01/06 10:00:00 disk.go:1: Warning: sync duration of 1m2s, expected less than 1s"
-    events = story_of(tmp_path, "etcd", line).events
+    events = account_of(tmp_path, "etcd", line).events
     assert [(event.kind, event.longest_us) for event in events] == [("slow_disk", 62_000_000)]
 
 
@@ -57,5 +57,5 @@ def test_a_brief_candidate_of_a_version_without_pre_votes_shows_an_election(tmp_
     line = "2026/01/06 10:00:00 [INFO] raft: Node at a:8300 [{0}] entering {0} state{1}".format
     lines = line("Candidate", " in term 7"), line("Follower", ' (Leader: "b:8300")')
     assert [
-        election.term for election in story_of(tmp_path, "hashicorp-raft", *lines).elections
+        election.term for election in account_of(tmp_path, "hashicorp-raft", *lines).elections
     ] == [7]

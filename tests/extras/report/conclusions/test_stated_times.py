@@ -3,12 +3,12 @@
 import pytest
 
 from raftviz.extras.report.log_report import LogReport
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_accounts import account_of
 
 
 @pytest.fixture
 def report(tmp_path):
-    return lambda kind, *lines: "\n".join(LogReport(story_of(tmp_path, kind, *lines)).as_text())
+    return lambda kind, *lines: "\n".join(LogReport(account_of(tmp_path, kind, *lines)).as_text())
 
 
 def rough(second, text):
@@ -84,7 +84,7 @@ def test_the_search_of_an_editor_hides_no_time(report):
 def test_processes_that_follow_each_other_in_a_file_are_one_server(tmp_path):
     text = "[WRN] JetStream has not established contact with a meta leader"
     lines = (f"[{day}] 2026/01/0{day} 10:00:01.250000 {text}" for day in (1, 2, 3, 4))
-    assert len(story_of(tmp_path, "nats", *lines).log.servers) == 1
+    assert len(account_of(tmp_path, "nats", *lines).log.servers) == 1
 
 
 def test_the_first_time_and_the_advice_name_the_zone(report):
@@ -103,7 +103,7 @@ FOLLOWS = "[INF] JetStream cluster new metadata leader: n2/east"
 
 def waits_s(tmp_path, texts):
     lines = (f"[7] 2026/01/06 10:{time}.000000 {text}" for time, text in texts.items())
-    outages = story_of(tmp_path, "nats", *lines).outages
+    outages = account_of(tmp_path, "nats", *lines).outages
     return [outage.duration.min_us / 1e6 for outage in outages]
 
 
@@ -123,4 +123,4 @@ def test_a_log_of_warnings_can_hide_a_leader_between_them(tmp_path):
 def test_a_new_cluster_that_needs_many_elections_has_an_outage(tmp_path):
     lines = [rough(5 * term, f"INFO: a1 became candidate at term {term}") for term in range(2, 10)]
     won = rough(46, "INFO: a1 became leader at term 9")
-    assert len(story_of(tmp_path, "etcd", *lines, won).outages) == 1
+    assert len(account_of(tmp_path, "etcd", *lines, won).outages) == 1

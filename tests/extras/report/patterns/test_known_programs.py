@@ -68,7 +68,7 @@ def test_another_program_is_no_known_one(log, line):
 def test_a_report_begins_with_what_the_lines_are_about(log, line, value):
     found = report(log(line))
     assert value in found.headlines()[0].text
-    assert found.story.log.files[0].pattern.fetch in found.advice()
+    assert found.account.log.files[0].pattern.fetch in found.advice()
 
 
 def test_a_topic_does_not_hide_an_outage(log):
@@ -92,7 +92,7 @@ def test_a_topic_needs_a_sentence():
 
 def test_kafka_can_leave_out_the_space_before_the_epoch(log):
     line = KAFKA("[RaftManager id=1] Completed transition to CandidateState(localId=1, localDirectoryId=x,epoch=9, retries=1)")  # fmt: skip
-    assert [election.term for election in report(log(line)).story.elections] == [9]
+    assert [election.term for election in report(log(line)).account.elections] == [9]
 
 
 def test_a_caveat_about_several_files_stands_once(log):
@@ -123,5 +123,5 @@ def test_a_client_that_only_quotes_an_error_is_no_server(log):
     server = log("2026-02-03 08:00:01 I | raft: a1 became follower at term 2", name="n1.log")
     client = log("2026-02-03 08:00:02 get failed: etcdserver: request timed out", name="api.log")
     found = report(server, client)
-    assert (list(found.story.log.servers), found.notes) == (["a1"], [])
+    assert (list(found.account.log.servers), found.notes) == (["a1"], [])
     assert "request timed out" in found.headlines()[0].text

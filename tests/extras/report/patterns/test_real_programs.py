@@ -45,12 +45,12 @@ def test_a_lost_pre_vote_is_no_election(tmp_path):
         (1.2, LEADER),
         (5, CANDIDATE.format(8)),
     )
-    assert [election.term for election in told(tmp_path, lines).story.elections] == [7]
+    assert [election.term for election in told(tmp_path, lines).account.elections] == [7]
 
 
 def test_versions_without_pre_votes_keep_their_elections(tmp_path):
     lines = hclog((1, CANDIDATE.format(7)), (3, CANDIDATE.format(8)), (3.2, LEADER))
-    assert [election.term for election in told(tmp_path, lines).story.elections] == [7, 8]
+    assert [election.term for election in told(tmp_path, lines).account.elections] == [7, 8]
 
 
 def test_a_pre_vote_is_no_vote(tmp_path):
@@ -60,7 +60,7 @@ def test_a_pre_vote_is_no_vote(tmp_path):
         (1.2, "nomad.raft: vote granted: from=c term=7 tally=2"),
         (1.3, LEADER),
     )
-    assert len(told(tmp_path, lines).story.elections[0].voters) == 2
+    assert len(told(tmp_path, lines).account.elections[0].voters) == 2
 
 
 def test_a_single_request_without_a_candidate_says_nothing_about_clocks(tmp_path):
@@ -84,10 +84,10 @@ def test_a_single_request_without_a_candidate_says_nothing_about_clocks(tmp_path
 
 def outages(folder: Path, lines: str) -> list[tuple[str, int]]:
     """Return why the servers stopped, and the second of the last sign of life."""
-    story = told(folder, lines).story
+    account = told(folder, lines).account
     return [
         (event.kind, event.first.time_us // 1_000_000 % 60)
-        for event in story.events
+        for event in account.events
         if event.kind != "started"
     ]
 
@@ -203,7 +203,7 @@ def test_a_request_that_a_server_ignores_belongs_to_another_term(tmp_path):
         "[logterm: 6, index: 3] at term 6: lease is not expired (remaining ticks: 4)\n"
         "2026-05-06 07:08:01.2 I | raft: a1 became follower at term 7\n"
     )
-    assert told(tmp_path, line).story.elections == []
+    assert told(tmp_path, line).account.elections == []
 
 
 # etcd 3.4 writes the time of lines about Raft in seconds, if the logger is capnslog.

@@ -25,7 +25,7 @@ def pasted(tmp_path):
 
 
 def writers(found):
-    log = found.story.log
+    log = found.account.log
     return {sight.line: log.servers[sight.server - 1] for sight in log.sights()}
 
 
@@ -96,7 +96,7 @@ def test_an_address_on_the_host_of_a_server_means_this_server(pasted):
         line("failed to contact: server-id=elm time=2s"),
         line("rejecting vote request since we have a leader: from=elm:8300 leader="),
     )
-    assert "elm:8300" not in found.story.log.servers
+    assert "elm:8300" not in found.account.log.servers
 
 
 @pytest.mark.parametrize(
@@ -118,4 +118,4 @@ def test_a_problem_is_reported_although_its_server_is_unknown(pasted, line, valu
 def test_a_panic_that_go_repeats_counts_once(pasted):
     error = "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"
     found = pasted(ELECTION[0], f"2026-02-03 08:00:01.001000 C | raft: {error}", f"panic: {error}")
-    assert [event.count for event in found.story.events if event.kind == "panic"] == [1]
+    assert [event.count for event in found.account.events if event.kind == "panic"] == [1]

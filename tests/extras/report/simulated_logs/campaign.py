@@ -38,7 +38,7 @@ class Trial:
 class _ReportOnly(LogOpening):
     """Opens logs without a session for the window, which would take a third of the time."""
 
-    def _create_session(self, story, *, is_shown):
+    def _create_session(self, account, *, is_shown):
         return ()
 
 

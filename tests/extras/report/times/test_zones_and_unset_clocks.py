@@ -32,7 +32,7 @@ def wins(time):
 
 
 def span_ms(found):
-    return (found.story.end_us - found.story.start_us) / 1_000
+    return (found.account.end_us - found.account.start_us) / 1_000
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.system.platforms.terminal import file_name_fault
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.tools.experiments.stories import read_story
+from raftviz.tools.experiments.studies import read_study
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.buttons import option_button, push_button, tool_button
@@ -43,8 +43,8 @@ from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.ring.request_field import RequestField
 from raftviz.ui.stage.ring.requests import RequestController
-from raftviz.ui.tools.experiments.story_controller import StoryController
-from raftviz.ui.tools.experiments.story_sliders import StorySliders
+from raftviz.ui.tools.experiments.study_controller import StudyController
+from raftviz.ui.tools.experiments.study_sliders import StudySliders
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.base.files.file_dialogs import choose_file
 from tests.ui.user import ManualClock, Person
@@ -228,13 +228,13 @@ def test_no_panel_interprets_text_as_html(person: Person) -> None:
 
 
 @pytest.mark.slow
-def test_the_story_does_not_interpret_text_as_html(person: Person) -> None:
+def test_the_chronicle_does_not_interpret_text_as_html(person: Person) -> None:
     person.session.step_to(lambda record: record.time_us >= ms(600))
     person.window.controller.dispatch(Request(TEXT))
     person.window.context.show_panel("story")
-    story = person.window.panels["story"].view.list
-    assert story.isVisible()
-    assert any(MARK in line.text for line in story.rows)
+    chronicle = person.window.panels["story"].view.list
+    assert chronicle.isVisible()
+    assert any(MARK in line.text for line in chronicle.rows)
     assert_plain(*ALWAYS)
 
 
@@ -353,7 +353,7 @@ def test_the_shared_buttons_and_labels_show_an_ampersand(qtbot):
 
 
 def test_the_label_of_a_slider_shows_an_ampersand(qtbot):
-    story = read_story('raft 1\ncluster 3\nslider pipeline 1..2 "R&D"')
-    sliders = StorySliders(StoryController(story))
+    study = read_study('raft 1\ncluster 3\nslider pipeline 1..2 "R&D"')
+    sliders = StudySliders(StudyController(study))
     qtbot.addWidget(sliders)
     assert [label.text() for label in sliders.findChildren(QLabel) if label.buddy()] == ["R&&D"]

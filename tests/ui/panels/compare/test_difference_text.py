@@ -4,7 +4,7 @@ from raftviz.core.compare.event_differences import ComparedBranch, Comparison
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.compare.difference_summary import Sides
 from raftviz.ui.panels.compare.difference_text import divergence_text, steps
-from tests.core.session.stories import played
+from tests.core.session.sample_runs import played
 
 SIDES = Sides("main", "other")
 HEAL = "run 20ms; heal"

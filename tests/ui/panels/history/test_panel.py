@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.story import MOST_LINES, Story
+from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
 from raftviz.core.session.selection import PickedEvent, PickedServer, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Crash, SetLatency
@@ -14,7 +14,7 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.panels.history.rows import Kind, mark_rows, move_rows
-from tests.core.session.stories import ELECTED, played, shipped
+from tests.core.session.sample_runs import ELECTED, played, shipped
 from tests.ui.panels.history.listed import click_row, explanation, focus, history, row_with, rows
 
 TWO_WRITES = ELECTED + "request x=1 to S1\nrun 100ms\nrequest y=2 to S1\nrun 100ms"
@@ -165,8 +165,8 @@ def test_a_long_run_lists_the_displayed_time(shared_window):
 @pytest.mark.slow
 def test_only_a_milestone_writes_lines_and_their_number_is_limited(shared_window, monkeypatch):
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 400 + "run 100ms"))
-    written, write = [], Story._line
-    monkeypatch.setattr(Story, "_line", lambda *given: written.append(1) or write(*given))
+    written, write = [], Chronicle._line
+    monkeypatch.setattr(Chronicle, "_line", lambda *given: written.append(1) or write(*given))
     person.press("Alt+Shift+Right")
     assert not written
     person.window.controller.dispatch(Crash(5))

@@ -122,7 +122,7 @@ def unsaved_copy():
 
 
 @pytest.mark.parametrize(
-    ("story", "told"),
+    ("play", "told"),
     [
         (stale_count, "Ann read 1 seat sold, but Bob already had seat 2."),
         (lost_ticket, "S3 leads without Ann's booking, although Ann already had seat 1."),
@@ -131,8 +131,8 @@ def unsaved_copy():
         (unsaved_copy, "S2 confirmed Ann's booking, but does not have it on its disk."),
     ],
 )
-def test_a_harm_is_told_in_the_words_of_the_story(story, told):
-    assert sentence(story()) == told
+def test_a_harm_is_told_in_the_words_of_the_application(play, told):
+    assert sentence(play()) == told
 
 
 def test_a_harm_after_a_wiped_disk_names_the_broken_assumption():
@@ -143,9 +143,9 @@ def test_a_harm_after_a_wiped_disk_names_the_broken_assumption():
     )
 
 
-@pytest.mark.parametrize(("story", "seat"), [(two_seats, "seat 3"), (stale_count, "seat 2")])
-def test_the_seats_of_other_passengers_are_not_red(story, seat):
-    assert harm_of(story()).key == seat
+@pytest.mark.parametrize(("play", "seat"), [(two_seats, "seat 3"), (stale_count, "seat 2")])
+def test_the_seats_of_other_passengers_are_not_red(play, seat):
+    assert harm_of(play()).key == seat
 
 
 def test_a_stale_read_marks_one_copy_of_the_missed_write():

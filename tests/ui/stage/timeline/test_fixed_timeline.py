@@ -5,8 +5,8 @@ from PySide6.QtGui import QFont, QImage, QPainter
 
 import raftviz
 from raftviz.core.sim.units import ms
-from raftviz.tools.experiments.stories import shipped_story
-from raftviz.tools.experiments.sweep import run_story
+from raftviz.tools.experiments.studies import shipped_study
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.primitives import Figure, Primitive
@@ -88,14 +88,14 @@ def test_positions_beyond_the_edges_are_the_ends_of_the_range() -> None:
     assert [four_writes().time_at(x, style(), 900) for x in (0, 900)] == [ms(100), ms(400)]
 
 
-def story_labels(name: str, *positions: int) -> list[str]:
-    run = run_story(shipped_story(name), positions)
-    timeline = FixedTimeline(run.history, run.branch, run.story.start_us, run.end_us)
+def study_labels(name: str, *positions: int) -> list[str]:
+    run = run_study(shipped_study(name), positions)
+    timeline = FixedTimeline(run.history, run.branch, run.study.start_us, run.end_us)
     return [getattr(label, "text", "") for label in painted(timeline)]
 
 
 def test_a_dot_for_several_results_shows_their_number() -> None:
-    assert "7" in story_labels("pipelining", 0, 7)
+    assert "7" in study_labels("pipelining", 0, 7)
 
 
 def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> None:
@@ -103,7 +103,7 @@ def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> No
     monkeypatch.setattr(
         fixed_timeline.marker_painter, "paint_words", lambda *given: words.extend(given[1])
     )
-    run = run_story(shipped_story("pipelining"), (7, 0))
+    run = run_study(shipped_study("pipelining"), (7, 0))
     timeline = FixedTimeline(run.history, run.branch, ms(100), ms(500))
     width = style().gutter + 208 * style().unit  # The eight results are two units apart.
     recorded(lambda painter: timeline.paint(painter, style(), width, 260))
@@ -112,11 +112,11 @@ def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> No
 
 
 def test_each_slow_write_is_drawn() -> None:
-    assert story_labels("slow-disk", 10, 0).count("writes to disk") == 3
+    assert study_labels("slow-disk", 10, 0).count("writes to disk") == 3
 
 
 def test_an_action_is_told_with_a_subject() -> None:
-    assert "S1 times out" in story_labels("latency", 3, 0)
+    assert "S1 times out" in study_labels("latency", 3, 0)
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_an_action_is_told_with_a_subject() -> None:
 def test_lost_messages_end_near_the_unreachable_server(monkeypatch, name, position, server) -> None:
     pictures = []
     monkeypatch.setattr(fixed_timeline, "paint_chart", lambda *given: pictures.append(given[1]))
-    story_labels(name, position)
+    study_labels(name, position)
     arrows, lanes = pictures[0].arrows, pictures[0].lanes
 
     assert abs(arrows.y1[arrows.fate == MessageFate.LOST] - lanes.y(server)).max() < lanes.pitch / 3

@@ -16,11 +16,11 @@ from raftviz.core.reference.questions import raft_questions
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.decisions.decision import CASES
-from raftviz.teaching.lookup.passages import Passage
+from raftviz.teaching.lookup.articles import Article
 from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.shell.palette.answer_runs import watch_answer
-from raftviz.ui.shell.palette.contents import open_passage
+from raftviz.ui.shell.palette.contents import open_article
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.teaching.classes.what_if.another_rule import ANOTHER_RULE, rule_offers, show_change
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
@@ -149,7 +149,7 @@ class TestOnSlides:
         stop = show.stop
         assert person.session.playback.playing
         if uses_search:
-            open_passage(person.window.context, Passage("What if", LONGEST_LOG, "", ""))
+            open_article(person.window.context, Article("What if", LONGEST_LOG, "", ""))
         else:
             person.press("F2")
         person.press("Esc")

@@ -225,7 +225,7 @@ class TestSliders:
         return show
 
     def test_right_leaves_a_slider_only_after_a_warning(self, person: Person, show) -> None:
-        positions = len(panel(person).sliders.controller.story.sliders[0].values)
+        positions = len(panel(person).sliders.controller.study.sliders[0].values)
         click_remote(person, *["Right"] * positions)
         assert SLIDER_AT_END in projected(person)
         click_remote(person, "Right")

@@ -36,7 +36,7 @@ __all__ = ["one_screen", "person"]
 @pytest.fixture
 def slow_search(monkeypatch) -> None:
     """Let the window respond after each step of a search, although the test's clock stands still."""
-    monkeypatch.setattr("raftviz.ui.teaching.stories.player._SLICE_S", 0)
+    monkeypatch.setattr("raftviz.ui.stories.player._SLICE_S", 0)
 
 
 @pytest.mark.usefixtures("one_screen")

@@ -14,12 +14,12 @@ from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
 from raftviz.core.sim.events import Acted
 from raftviz.raft.rules import RULES
 from raftviz.tools.consequences.future import HARMS
+from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions import takeover
 from raftviz.ui.teaching.decisions.cards import VerdictCard
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.review import show_review
 from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
-from raftviz.ui.teaching.stories.endings import EndingsView
 from tests.tools.consequences.decisions import CALM, last_decision
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow

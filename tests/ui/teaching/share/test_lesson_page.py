@@ -56,7 +56,7 @@ def test_the_glossary_has_only_the_used_and_the_linked_words() -> None:
     [
         ("Look.", set()),
         ("Look at the timeline.", {PagePart.TIMELINE}),
-        ("Look.\n\n```{watch}\npanels: story\n```", {PagePart.STORY}),
+        ("Look.\n\n```{watch}\npanels: story\n```", {PagePart.CHRONICLE}),
     ],
 )
 def test_a_page_has_only_the_panels_of_its_step(text: str, parts: set[PagePart]) -> None:

@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
-from raftviz.tools.experiments.sweep import run_story
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import SLIDE_TEXT, WIDE_SLIDE_TEXT
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
@@ -179,8 +179,8 @@ class HallPicture(QFrame):
 
     def _figure_or_timeline(self, slide: PreparedSlide, size: QSize) -> QPixmap | None:
         picture = QPixmap(size - QSize(2 * _MARGIN, 2 * _MARGIN))
-        if slide.run and (story := slide.run.current.story):
-            result = run_story(story, slide.run.current.slider_positions or story.start)
+        if slide.run and (story := slide.run.current.study):
+            result = run_study(story, slide.run.current.slider_positions or story.start)
             picture.loadFromData(timeline_picture(result, self._theme).data)
             smooth = Qt.TransformationMode.SmoothTransformation
             return picture.scaledToWidth(size.width() - 2 * _MARGIN, smooth)

@@ -17,12 +17,12 @@ from raftviz.raft.sentences import capitalized
 from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.slide_rules import likely_changes
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
-from raftviz.ui.teaching.stories.story import SideStory
 
 ANOTHER_RULE, ALL_RULES = "Another rule…", "All rules…"
 

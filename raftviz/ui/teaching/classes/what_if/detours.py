@@ -22,8 +22,8 @@ from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
-from raftviz.ui.teaching.stories.player import StoryPlayer
-from raftviz.ui.teaching.stories.story import SideStory
+from raftviz.ui.stories.player import StoryPlayer
+from raftviz.ui.stories.story import SideStory
 
 BACK = "Back to the slide"
 SIMULATED = "Simulated servers continue the recording, without its messages in flight."

@@ -20,13 +20,13 @@ from raftviz.teaching.classes.what_if.fresh_cluster import (
 from raftviz.teaching.classes.what_if.incidents import INCIDENTS, ImpossibleIncidentError, Incident
 from raftviz.teaching.classes.what_if.recovery import Recovery
 from raftviz.teaching.classes.what_if.sent_messages import PastMessage, losable_messages
-from raftviz.tools.experiments.sweep import run_story
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import story_details
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
-from raftviz.ui.teaching.stories.session import ContinuationSession
-from raftviz.ui.teaching.stories.story import SideStory
 
 NO_MESSAGE = "No message can be lost, because none has been sent yet."
 GOING_BACK = "We go back in time."
@@ -56,7 +56,7 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
 def shows_sliders(show: SlideShow) -> bool:
     """Return whether the class sees sliders and their timeline, instead of one position."""
     slide = show.shown
-    return bool(slide and slide.run and slide.run.current.story and not show.detours.current)
+    return bool(slide and slide.run and slide.run.current.study and not show.detours.current)
 
 
 def _secrecy(context: AppContext, show: SlideShow, *needed: Detail) -> Secrecy:
@@ -78,8 +78,8 @@ def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]
     slide, now = show.shown, context.session.session.moment
     if slide is None or slide.session.history is not now.history:
         return now, 0, now
-    if slide.run and (story := slide.run.current.story):
-        result = run_story(story, slide.run.current.slider_positions or story.start)
+    if slide.run and (story := slide.run.current.study):
+        result = run_study(story, slide.run.current.slider_positions or story.start)
         start, end = (
             Moment(result.history, result.branch, result.branch.count_at(time_us), time_us)
             for time_us in (min(story.start_us, result.end_us), result.end_us)

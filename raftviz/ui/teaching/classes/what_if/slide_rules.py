@@ -85,8 +85,8 @@ def _changes_of_step(slide: PreparedSlide) -> Iterator[str]:
             yield from _suggested(CHANGES_OF_RULES, {block.decision.case.rule})
         elif isinstance(block, Question):
             yield from (option.belief for option in block.options if option.belief in SUPPOSITIONS)
-    if step.story:
-        yield from _suggested(CHANGES_OF_SLIDERS, {slider.setting for slider in step.story.sliders})
+    if step.study:
+        yield from _suggested(CHANGES_OF_SLIDERS, {slider.setting for slider in step.study.sliders})
 
 
 def _used_rules(slide: PreparedSlide) -> Iterator[str]:

@@ -85,9 +85,9 @@ def block_html(block: Block, lesson: model.Lesson) -> str:
             return text_html(text, lesson.pictures)
         case PlayedAction() if text:
             return f"<p>{escape(text)}</p>"
-        case SliderBlock(story=story):
-            shown = [story.start] if story.goal else story.prepared
-            return f"{results_html(story, shown)}<p><i>{escape(story.omits)}</i></p>"
+        case SliderBlock(study=study):
+            shown = [study.start] if study.goal else study.prepared
+            return f"{results_html(study, shown)}<p><i>{escape(study.omits)}</i></p>"
         case Task() if text:
             return f"<p>☐ &nbsp;{escape(text)}</p>"
         case WritingTask():
@@ -106,8 +106,8 @@ def solution_html(block: Block) -> str:
         case WritingTask():
             solution = without_docstring(source_of(getattr(RULES, block.rule))).text
             return f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
-        case SliderBlock(story=story) if story.goal:
-            return results_html(story, story.prepared[1:])
+        case SliderBlock(study=study) if study.goal:
+            return results_html(study, study.prepared[1:])
         case Notes():
             return text_html(f"*Notes:* {block.text}")
         case Solution():

@@ -222,7 +222,7 @@ class _Composer:
                 self._add_omitted(block, lesson, answer)
             elif isinstance(block, Question):
                 # Students have different bugs, and a picture would show the effect of only one.
-                has_picture = lesson.has_cluster and not (block.about_bug or step.is_only_story)
+                has_picture = lesson.has_cluster and not (block.about_bug or step.is_only_study)
                 asked = part.start.moment if part and answer and has_picture else None
                 sheet += self._new_picture([asked] if asked else [])
                 sheet += messages_html(asked) if asked and needs_selection(step) else ""
@@ -352,7 +352,7 @@ class _Composer:
 def _is_slide(lesson: model.Lesson) -> bool:
     """Return whether a lesson only wraps the sliders of a slide, and repeats its title."""
     first, *others = lesson.steps
-    return not others and first.is_only_story and first.title == lesson.title
+    return not others and first.is_only_study and first.title == lesson.title
 
 
 def _cluster_of(part: HandoutPart) -> _Cluster:

@@ -8,8 +8,8 @@ from PySide6.QtGui import QFont, QImage, QPainter
 
 from raftviz.teaching.classes.slide_pictures import ExportedPicture
 from raftviz.teaching.lessons.sharing.slider_texts import picture_name, result_text
-from raftviz.tools.experiments.stories import Positions, SliderStory
-from raftviz.tools.experiments.sweep import StoryResult, run_story
+from raftviz.tools.experiments.studies import Positions, SliderStudy
+from raftviz.tools.experiments.sweep import StudyResult, run_study
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -19,15 +19,15 @@ from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH, sli
 _PIXEL_RATIO = 3
 
 
-def timeline_picture(result: StoryResult, theme: Theme = LIGHT) -> ExportedPicture:
+def timeline_picture(result: StudyResult, theme: Theme = LIGHT) -> ExportedPicture:
     """Return the timeline of a run, with texts that fit the width of a handout."""
-    story, style = result.story, Style.of(theme, QFont())
+    study, style = result.study, Style.of(theme, QFont())
     timeline = FixedTimeline(
         result.history,
         result.branch,
-        story.start_us,
-        story.end_us or result.end_us,
-        timers=story.shows_timers,
+        study.start_us,
+        study.end_us or result.end_us,
+        timers=study.shows_timers,
         head_us=result.end_us,
     )
     size = QSize(PAGE_WIDTH, timeline.height(style))
@@ -39,16 +39,16 @@ def timeline_picture(result: StoryResult, theme: Theme = LIGHT) -> ExportedPictu
     return ExportedPicture("png", png_bytes(image), (image.width(), image.height()))
 
 
-def prepared_pictures(story: SliderStory | None) -> dict[str, str]:
+def prepared_pictures(study: SliderStudy | None) -> dict[str, str]:
     """Return the URLs of the pictures that ``prepared_markdown`` names."""
-    results = [run_story(story, positions) for positions in story.prepared] if story else []
+    results = [run_study(study, positions) for positions in study.prepared] if study else []
     return {picture_name(result.positions): timeline_picture(result).url for result in results}
 
 
-def results_html(story: SliderStory, chosen: Iterable[Positions]) -> str:
+def results_html(study: SliderStudy, chosen: Iterable[Positions]) -> str:
     """Return the result and the timeline of each of these positions."""
     return "".join(
         f"<p><b>{escape(result_text(result))}</b></p>"
         + slide_picture_html(timeline_picture(result), result.headline)
-        for result in (run_story(story, positions) for positions in chosen)
+        for result in (run_study(study, positions) for positions in chosen)
     )

@@ -1,17 +1,17 @@
-"""Runs a story again whenever one of its sliders moves."""
+"""Runs a study again whenever one of its sliders moves."""
 
 import time
 from collections.abc import Generator
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.tools.experiments.stories import Positions, SliderStory
-from raftviz.tools.experiments.sweep import StoryResult, run_story, running_story
+from raftviz.tools.experiments.studies import Positions, SliderStudy
+from raftviz.tools.experiments.sweep import StudyResult, run_study, running_study
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 
 
-class StoryController(QObject):
-    """The positions of a story's sliders, and the run that belongs to them.
+class StudyController(QObject):
+    """The positions of a study's sliders, and the run that belongs to them.
 
     The run is simulated in short steps, and another move abandons it. Until it ends, ``result`` is the previous run.
     """
@@ -22,36 +22,36 @@ class StoryController(QObject):
     """Emitted when ``result`` or ``kept`` changes."""
 
     def __init__(
-        self, story: SliderStory, positions: Positions | None = None, parent: QObject | None = None
+        self, study: SliderStudy, positions: Positions | None = None, parent: QObject | None = None
     ) -> None:
         super().__init__(parent)
-        self.story = story
-        self.positions = story.start if positions is None else positions
-        self.result = run_story(story, self.positions)
-        self.kept: StoryResult | None = None
+        self.study = study
+        self.positions = study.start if positions is None else positions
+        self.result = run_study(study, self.positions)
+        self.kept: StudyResult | None = None
         """The run that the user has kept for comparison."""
         self._steps = BackgroundSteps(self, time.monotonic, lambda _: self.changed.emit())
 
     def move(self, slider: int, position: int) -> None:
         """Move one slider, but not beyond its ends."""
-        position = min(max(position, 0), len(self.story.sliders[slider].values) - 1)
+        position = min(max(position, 0), len(self.study.sliders[slider].values) - 1)
         self.set_positions((*self.positions[:slider], position, *self.positions[slider + 1 :]))
 
     def set_positions(self, positions: Positions) -> None:
-        """Move all sliders, and return before the story runs."""
+        """Move all sliders, and return before the study runs."""
         if positions != self.positions:
             self.positions = positions
             self._steps.begin(self._running())
             self.moved.emit()
 
     def _running(self) -> Generator[None, None, None]:
-        self.result = yield from running_story(self.story, self.positions)
+        self.result = yield from running_study(self.study, self.positions)
 
     def finish(self) -> None:
         """If the run of the current positions has not ended yet, simulate it now."""
         self._steps.stop()
         if self.result.positions != self.positions:
-            self.result = run_story(self.story, self.positions)
+            self.result = run_study(self.study, self.positions)
             self.changed.emit()
 
     def keep(self) -> None:

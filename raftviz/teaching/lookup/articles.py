@@ -1,4 +1,4 @@
-"""Divides the texts of raftviz into passages, each of which can be a result of a search."""
+"""Divides the texts of raftviz into articles, each of which can be a result of a search."""
 
 from collections.abc import Iterator, Sequence
 from functools import cache
@@ -11,7 +11,7 @@ from raftviz.core.properties.properties import FIGURE_3
 from raftviz.core.reference.glossary import GLOSSARY, entry_of, plain_meaning
 from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
 from raftviz.core.reference.rulebook import CHAPTERS
-from raftviz.core.reference.variant_pages import safety_verdict, story_of
+from raftviz.core.reference.variant_pages import description_parts, safety_verdict
 from raftviz.files.scenario_files import read_scenario, read_text, shipped_scenarios
 from raftviz.raft.variants import VARIANTS, Variant
 from raftviz.resources import asset_path
@@ -32,14 +32,14 @@ GROUPS = {
     "Bug": "Bugs",
     "Command": "Commands",
 }
-"""The heading of each kind of passage, in the usual order of the results."""
+"""The heading of each kind of article, in the usual order of the results."""
 
 Section = tuple[str, str]
 """A heading and its plain text."""
 
 
 @attrs.frozen
-class Passage:
+class Article:
     """A text that a search can find. ``kind`` is in ``GROUPS``, and ``target`` is the name that opens it."""
 
     kind: str
@@ -47,62 +47,62 @@ class Passage:
     title: str
     text: str
     names: tuple[str, ...] = ()
-    """The names of what the passage defines."""
+    """The names of what the article defines."""
     unshown: str = ""
-    """Words that lead to the passage, but that no result shows."""
+    """Words that lead to the article, but that no result shows."""
     sections: tuple[Section, ...] = ()
     """The rest of the answer, after ``text``."""
-    example: "Passage | None" = None
+    example: "Article | None" = None
     """The lesson that teaches a word."""
 
     @property
-    def run(self) -> "Passage | None":
-        """The passage whose run the user can watch for this one."""
+    def run(self) -> "Article | None":
+        """The article whose run the user can watch for this one."""
         if self.kind == "Question":
             return self if raft_questions()[self.title].link else None
         return self if self.kind in ("Scenario", "Lesson", "Bug") else self.example
 
 
-def question_passages() -> Iterator[Passage]:
+def question_articles() -> Iterator[Article]:
     """Yield the questions about Raft with their whole answers."""
     for title, question in raft_questions().items():
         names = title, *question.wordings.split("? ")
         run = (("In a run", question.link.claim),) if question.link else ()
-        yield Passage(
+        yield Article(
             "Question", QUESTIONS_GUIDE, title, question.answer, names, question.wordings, run
         )
 
 
-def glossary_passages(lessons: Sequence[Lesson] = ()) -> Iterator[Passage]:
+def glossary_articles(lessons: Sequence[Lesson] = ()) -> Iterator[Article]:
     """Yield the entries of the glossary, each with the first of the lessons that teaches it."""
     for entry in GLOSSARY:
         names = entry.word, *entry.forms, *entry.search_words
         teaching = (lesson for lesson in lessons if entry in map(entry_of, lesson.goals))
-        example = next((lesson_passage(lesson, hides_summary=True) for lesson in teaching), None)
+        example = next((lesson_article(lesson, hides_summary=True) for lesson in teaching), None)
         word, unshown = entry.word, " ".join(entry.search_words)
         text = plain_meaning(entry)
-        yield Passage("Glossary", word, word, text, names, unshown, example=example)
+        yield Article("Glossary", word, word, text, names, unshown, example=example)
     for guarantee in FIGURE_3:
         if entry_of(title := guarantee.title) is None:
-            yield Passage("Glossary", "safety", title, guarantee.statement, (title,))
+            yield Article("Glossary", "safety", title, guarantee.statement, (title,))
 
 
-def rule_passages() -> Iterator[Passage]:
+def rule_articles() -> Iterator[Article]:
     """Yield the rules of the rule book."""
     for chapter in CHAPTERS:
         for rule in chapter.rules:
-            yield Passage("Rule", rule.id, chapter.title, rule.text, unshown=rule.section)
+            yield Article("Rule", rule.id, chapter.title, rule.text, unshown=rule.section)
 
 
-def bug_passages() -> Iterator[Passage]:
+def bug_articles() -> Iterator[Article]:
     """Yield all bugs alike, so that the results do not tell which bug a lesson hides."""
-    return map(_bug_passage, VARIANTS.values())
+    return map(_bug_article, VARIANTS.values())
 
 
-def _bug_passage(variant: Variant) -> Passage:
-    correct, mistake, effect = map(without_markup, story_of(variant))
+def _bug_article(variant: Variant) -> Article:
+    correct, mistake, effect = map(without_markup, description_parts(variant))
     verdict = safety_verdict(variant).partition(":")[0].removesuffix(".")
-    return Passage(
+    return Article(
         "Bug",
         variant.name,
         variant.title,
@@ -112,16 +112,16 @@ def _bug_passage(variant: Variant) -> Passage:
     )
 
 
-def scenario_passages() -> Iterator[Passage]:
+def scenario_articles() -> Iterator[Article]:
     """Yield the scenarios that come with raftviz, each with the comment at its beginning."""
     for name, path in shipped_scenarios().items():
         file = str(path)
         comment = takewhile(lambda line: line.startswith("#"), read_text(file).splitlines())
         text = " ".join(line.lstrip("# ") for line in comment)
-        yield Passage("Scenario", file, read_scenario(file).title, text, (name,))
+        yield Article("Scenario", file, read_scenario(file).title, text, (name,))
 
 
-def lesson_passage(lesson: Lesson, *, hides_summary: bool) -> Passage:
+def lesson_article(lesson: Lesson, *, hides_summary: bool) -> Article:
     """Return a lesson with its summary. A puzzle or a test has only its title."""
     is_puzzle = lesson.is_challenge or lesson.candidates or lesson.part == BUG_HUNTS
     last, name, title = lesson.steps[-1], lesson.name, lesson.title
@@ -129,16 +129,16 @@ def lesson_passage(lesson: Lesson, *, hides_summary: bool) -> Passage:
     tokens = markdown().parse("\n\n".join(block.text for block in last.all(Prose) if is_shown))
     # The items of the list are facts. The text around them leads through the course.
     facts = [text_of(token) for token in tokens if token.type == "inline" and token.level > 1]
-    return Passage("Lesson", name, title, "\n".join(facts) or title)
+    return Article("Lesson", name, title, "\n".join(facts) or title)
 
 
 def guide_title(guide: str) -> str:
     """Return the first heading of a guide."""
-    return guide_passages(guide)[0].title
+    return guide_articles(guide)[0].title
 
 
 @cache
-def guide_passages(guide: str) -> tuple[Passage, ...]:
+def guide_articles(guide: str) -> tuple[Article, ...]:
     """Return the sections of a guide without their blocks of code, which can quote answers of lessons."""
     text = asset_path("guides", f"{guide}.md").read_text("utf-8")
     sections: list[list[str]] = []
@@ -150,7 +150,7 @@ def guide_passages(guide: str) -> tuple[Passage, ...]:
         elif token.type == "td_open" and before.type == "td_close":
             sections[-1][-1] += " ·"
     return tuple(
-        Passage(
+        Article(
             "Guide", guide, heading, "\n".join(lines).replace("·\n", "· "), unshown=sections[0][0]
         )
         for heading, *lines in sections

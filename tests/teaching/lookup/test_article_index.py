@@ -1,4 +1,4 @@
-"""The search ranks passages in any spelling, and passages of lessons contain no solutions."""
+"""The search ranks articles in any spelling, and articles of lessons contain no solutions."""
 
 import re
 from collections.abc import Iterator
@@ -10,20 +10,20 @@ from raftviz.core.reference.glossary import words_in
 from raftviz.core.reference.questions import raft_questions
 from raftviz.core.reference.rulebook import RULES
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lookup.index import PassageIndex
-from raftviz.teaching.lookup.passages import (
-    Passage,
-    bug_passages,
-    glossary_passages,
-    lesson_passage,
-    question_passages,
+from raftviz.teaching.lookup.articles import (
+    Article,
+    bug_articles,
+    glossary_articles,
+    lesson_article,
+    question_articles,
 )
+from raftviz.teaching.lookup.index import ArticleIndex
 
 
 @pytest.fixture(scope="module")
-def index() -> Iterator[PassageIndex]:
-    with closing(PassageIndex()) as glossary:
-        glossary.add(glossary_passages())
+def index() -> Iterator[ArticleIndex]:
+    with closing(ArticleIndex()) as glossary:
+        glossary.add(glossary_articles())
         yield glossary
 
 
@@ -44,14 +44,14 @@ def index() -> Iterator[PassageIndex]:
         ("a node that lies", "Byzantine failure"),
     ],
 )
-def test_the_definition_comes_first(index: PassageIndex, typed: str, word: str) -> None:
+def test_the_definition_comes_first(index: ArticleIndex, typed: str, word: str) -> None:
     assert index.search(typed)[0].target == word
 
 
 @pytest.mark.parametrize(
     "typed", ["", '"', "*", "qq:(^", "\0", "\u0301\u0301\u0301", "\ud800", "选举"]
 )
-def test_symbols_are_no_query_syntax(index: PassageIndex, typed: str) -> None:
+def test_symbols_are_no_query_syntax(index: ArticleIndex, typed: str) -> None:
     assert index.search(typed) == []
 
 
@@ -63,14 +63,14 @@ def test_each_answer_has_two_to_five_sentences_and_a_source() -> None:
 
 
 def test_a_guide_never_precedes_a_question() -> None:
-    with closing(PassageIndex()) as texts:
+    with closing(ArticleIndex()) as texts:
         texts.add(
-            [Passage("Guide", "", "Timers", "Timers"), Passage("Question", "", "", "One timer")]
+            [Article("Guide", "", "Timers", "Timers"), Article("Question", "", "", "One timer")]
         )
         assert [found.kind for found in texts.search("timers")] == ["Question", "Guide"]
 
 
-def test_one_common_word_is_no_good_match(index: PassageIndex) -> None:
+def test_one_common_word_is_no_good_match(index: ArticleIndex) -> None:
     assert index.search("leader certificates kubernetes") == []
 
 
@@ -87,22 +87,22 @@ def test_one_common_word_is_no_good_match(index: PassageIndex) -> None:
     ],
 )
 def test_a_question_in_other_words_finds_its_rule(typed: str, rule: str) -> None:
-    with closing(PassageIndex()) as rules:
-        rules.add(question_passages())
+    with closing(ArticleIndex()) as rules:
+        rules.add(question_articles())
         assert rule in raft_questions()[rules.search(typed)[0].title].rules
 
 
 @pytest.mark.parametrize("name", ["off-by-one", "two-leaders", "leaderless"])
 def test_a_puzzle_is_found_only_by_its_title(name: str) -> None:
     lesson = read_file(find_lesson(name))
-    assert lesson_passage(lesson, hides_summary=False).text == lesson.title
+    assert lesson_article(lesson, hides_summary=False).text == lesson.title
 
 
 def test_only_the_summary_of_a_lesson_is_quoted(tmp_path) -> None:
     path = tmp_path / "own.md"
     steps = "# One\n\n- Look.\n\n# Summary\n\n- A *fact*.\n\nGo on.\n"
     path.write_text(f"---\ntitle: Own\n---\n\n{steps}", encoding="utf-8")
-    assert lesson_passage(read_file(path), hides_summary=False).text == "A fact."
+    assert lesson_article(read_file(path), hides_summary=False).text == "A fact."
 
 
 def test_everyday_words_do_not_become_links_to_the_glossary() -> None:
@@ -110,14 +110,14 @@ def test_everyday_words_do_not_become_links_to_the_glossary() -> None:
 
 
 def test_a_bug_is_never_quoted_without_its_verdict() -> None:
-    with closing(PassageIndex()) as bugs:
-        bugs.add(bug_passages())
+    with closing(ArticleIndex()) as bugs:
+        bugs.add(bug_articles())
         assert {"This bug breaks" in answer.text for answer in bugs.search("leader")} == {True}
 
 
 def test_a_word_can_be_watched_in_the_lesson_that_teaches_it() -> None:
-    words = glossary_passages([read_file(find_lesson("split-votes"))])
-    runs = {passage.title: passage.example for passage in words}
+    words = glossary_articles([read_file(find_lesson("split-votes"))])
+    runs = {article.title: article.example for article in words}
     assert (runs["split vote"].target, runs["snapshot"]) == ("split-votes", None)
 
 

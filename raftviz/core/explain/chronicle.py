@@ -1,6 +1,6 @@
-"""The story of a run: its milestones in short sentences, term by term.
+"""The chronicle of a run: its milestones in short sentences, term by term.
 
-The story stays short, but it only folds lines and never deletes one. Repetitions share one line, and so does the
+The chronicle stays short, but it only folds lines and never deletes one. Repetitions share one line, and so does the
 background traffic of a term. Terms without a leader share one chapter. The steps of a command that has its
 response are folded into its outcome, unless it is the last command or a server has deleted its entry.
 A retry is not folded if it has put the command into a log again.
@@ -35,7 +35,7 @@ from raftviz.raft.sentences import Phrase, Text, as_phrase, say
 from raftviz.system.plurals import counted
 
 MOST_LINES = 150
-"""The story shows only this number of its last lines. One more line leads to the earlier ones."""
+"""The chronicle shows only this number of its last lines. One more line leads to the earlier ones."""
 
 EARLIER = "Earlier events…"
 
@@ -70,8 +70,8 @@ _ON_THE_WAY = frozenset(
 
 
 @attrs.frozen
-class StoryLine:
-    """A line of the story. It leads to the event ``number``. A heading leads to the start of its term."""
+class ChronicleLine:
+    """A line of the chronicle. It leads to the event ``number``. A heading leads to the start of its term."""
 
     phrase: Phrase = attrs.field(converter=as_phrase)
     number: int
@@ -88,7 +88,7 @@ class StoryLine:
     weight: Weight = Weight.STEP
     """Among the lines of one event, the heaviest comes last, because the others have led to it."""
     fold: Hashable = None
-    """The key with which ``Story.lines`` unfolds the lines that this line stands for."""
+    """The key with which ``Chronicle.lines`` unfolds the lines that this line stands for."""
     folded: int = 0
     """The number of these lines. It is negative while they are unfolded."""
 
@@ -117,15 +117,15 @@ class _Item:
     note: str = ""
 
 
-class Story:
-    """The story of a branch. It reads each milestone once."""
+class Chronicle:
+    """The chronicle of a branch. It reads each milestone once."""
 
     def __init__(self, milestones: Milestones, branch: Branch) -> None:
         self.milestones, self.branch = milestones, branch
         self._read = 0
         self._numbers: list[int] = []
         """The events of the milestones that have been read."""
-        self._written: dict[Hashable, list[StoryLine]] = {}
+        self._written: dict[Hashable, list[ChronicleLine]] = {}
         """The last results of ``lines``. Most events are no milestones, and change no line."""
         hosts = milestones.history.start.hosts.values()
         self._chapter = _Chapter([max(host.server.current_term for host in hosts)], [-1])
@@ -152,7 +152,7 @@ class Story:
 
     def lines(
         self, moment: Moment, unfolded: Collection[Hashable] = (), most: int = MOST_LINES
-    ) -> list[StoryLine]:
+    ) -> list[ChronicleLine]:
         """Return the last ``most`` lines up to a moment of the branch. ``unfolded`` has keys of folds."""
         count = moment.count
         if self._read < count:
@@ -163,16 +163,18 @@ class Story:
                     self._add(listed, record)
             self._read = count
         key = bisect_left(self._numbers, count), moment.secrecy, frozenset(unfolded), most
-        story = self._written.pop(key, None) or self._write(moment, unfolded, most)
-        self._written = dict([*self._written.items()][-1:]) | {key: story}
-        return story
+        chronicle = self._written.pop(key, None) or self._write(moment, unfolded, most)
+        self._written = dict([*self._written.items()][-1:]) | {key: chronicle}
+        return chronicle
 
-    def _write(self, moment: Moment, unfolded: Collection[Hashable], most: int) -> list[StoryLine]:
+    def _write(
+        self, moment: Moment, unfolded: Collection[Hashable], most: int
+    ) -> list[ChronicleLine]:
         lines = [*islice(self._listed(moment, unfolded), most + 1)]
         lines.sort(key=lambda pair: (pair[1].number, pair[1].weight))
-        story, chapter = [], None
+        chronicle, chapter = [], None
         if len(lines) > most:
-            story.append(
+            chronicle.append(
                 attrs.evolve(
                     lines.pop(0)[1],
                     phrase=EARLIER,
@@ -184,13 +186,13 @@ class Story:
         for own, line in lines:
             if own is not chapter:
                 chapter = own
-                story.append(self._heading(own, moment.count))
-            story.append(line)
-        return story
+                chronicle.append(self._heading(own, moment.count))
+            chronicle.append(line)
+        return chronicle
 
     def _listed(
         self, moment: Moment, unfolded: Collection[Hashable]
-    ) -> Iterator[tuple[_Chapter, StoryLine]]:
+    ) -> Iterator[tuple[_Chapter, ChronicleLine]]:
         """Yield the lines with their chapters. The item that has begun last comes first."""
         end = bisect_left(self._items, moment.count, key=lambda item: item.milestones[0].number)
         folds: dict[int | None, tuple[list[_Item], _Item | None]] = {}
@@ -338,14 +340,14 @@ class Story:
 
     # Write the lines
 
-    def _heading(self, chapter: _Chapter, count: int) -> StoryLine:
+    def _heading(self, chapter: _Chapter, count: int) -> ChronicleLine:
         first, last = chapter.terms[0], chapter.terms[bisect_left(chapter.numbers, count) - 1]
         text = f"Term {first}" if first == last else f"Terms {first}–{last}"
         number = chapter.numbers[0]
         time_us = self.branch.time_at(number + 1)
-        return StoryLine(text if last else "Start", number, time_us, first, is_heading=True)
+        return ChronicleLine(text if last else "Start", number, time_us, first, is_heading=True)
 
-    def _line(self, item: _Item, at: int, moment: Moment) -> StoryLine:
+    def _line(self, item: _Item, at: int, moment: Moment) -> ChronicleLine:
         milestone, total, note = item.milestones[at], item.totals[at], item.note
         if milestone.weight is Weight.BACKGROUND:
             text: Text = say(
@@ -367,7 +369,7 @@ class Story:
         number, is_violation = milestone.number, milestone.weight is Weight.VIOLATION
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         is_result = milestone.kind in _RESULTS
-        return StoryLine(
+        return ChronicleLine(
             text,
             number,
             time_us,

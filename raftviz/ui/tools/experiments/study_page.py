@@ -1,4 +1,4 @@
-"""The page *Try a setting*, on which the user chooses a ready story and drags its sliders."""
+"""The page *Try a setting*, on which the user chooses a ready study and drags its sliders."""
 
 from functools import partial
 
@@ -9,8 +9,8 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.files.session_file import SessionFile
 from raftviz.system.generators import result_of
-from raftviz.tools.experiments.stories import SliderStory, shipped_stories, typical_story
-from raftviz.tools.experiments.sweep import StoryResult
+from raftviz.tools.experiments.studies import SliderStudy, shipped_studies, typical_study
+from raftviz.tools.experiments.sweep import StudyResult
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -20,21 +20,21 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View, shrinking_area
-from raftviz.ui.tools.experiments.story_controller import StoryController
-from raftviz.ui.tools.experiments.story_sliders import StorySliders
-from raftviz.ui.tools.experiments.story_view import StoryView, timeline_key
+from raftviz.ui.tools.experiments.study_controller import StudyController
+from raftviz.ui.tools.experiments.study_sliders import StudySliders
+from raftviz.ui.tools.experiments.study_view import StudyView, timeline_key
 
 _CLICK = "Click the timeline to watch that moment."
 
 
-class StorySheet(QWidget):
-    """One story: its sliders and its curve on the left, and its texts and timelines on the right."""
+class StudySheet(QWidget):
+    """One study: its sliders and its curve on the left, and its texts and timelines on the right."""
 
-    def __init__(self, story: SliderStory) -> None:
+    def __init__(self, study: SliderStudy) -> None:
         super().__init__()
-        self.controller = StoryController(story, parent=self)
-        self.sliders = StorySliders(self.controller)
-        self.view = StoryView(self.controller, places_curve=False)
+        self.controller = StudyController(study, parent=self)
+        self.sliders = StudySliders(self.controller)
+        self.view = StudyView(self.controller, places_curve=False)
         left, right = QWidget(), QWidget()
         column = column_layout(left, self.sliders, None, margins=(0, 0, 6, 0), spacing=4)
         if (curve := self.view.curve) is not None:
@@ -42,10 +42,10 @@ class StorySheet(QWidget):
             add_items(column, 8, (curve, 100), curve.caption)
         column_layout(
             right,
-            text_label(story.about, scale=READING_SCALE),
+            text_label(study.about, scale=READING_SCALE),
             (self.view, 1),
-            text_label(f"{timeline_key(story)} {_CLICK}", tone="muted"),
-            text_label(f"What the model leaves out: {story.omits}", tone="muted"),
+            text_label(f"{timeline_key(study)} {_CLICK}", tone="muted"),
+            text_label(f"What the model leaves out: {study.omits}", tone="muted"),
             margins=(0, 0, 6, 0),
         )
         self._area = shrinking_area(right)
@@ -60,33 +60,33 @@ class StorySheet(QWidget):
         self._area.ensureWidgetVisible(self.view.timeline, 0, 0)
 
 
-class StoryPage(View):
-    """Shows one of the ready stories. Each story keeps its positions and its comparison."""
+class StudyPage(View):
+    """Shows one of the ready studies. Each study keeps its positions and its comparison."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context, self._theme = context, LIGHT
-        self._stories = {name: typical_story(name) for name in shipped_stories()}
-        self._sheets: dict[str, StorySheet] = {}
+        self._studies = {name: typical_study(name) for name in shipped_studies()}
+        self._sheets: dict[str, StudySheet] = {}
         self._watched: Session | None = None
         """The run that this page has opened, until the user returns to the page."""
         self.buttons = {
-            name: small_button(name, story.title, partial(self.choose, name), "")
-            for name, story in self._stories.items()
+            name: small_button(name, study.title, partial(self.choose, name), "")
+            for name, study in self._studies.items()
         }
         row = FlowRow(*self.buttons.values(), spacing=4)
         self._column = column_layout(self, row, margins=(12, 6, 6, 10), spacing=14)
-        self.choose(next(iter(self._stories)))
+        self.choose(next(iter(self._studies)))
 
     def choose(self, name: str) -> None:
-        """Show the ready story with this name."""
+        """Show the ready study with this name."""
         for other, button in self.buttons.items():
             button.setCheckable(True)
             button.setChecked(other == name)
         for sheet in self._sheets.values():
             sheet.hide()
         if name not in self._sheets:
-            sheet = self._sheets[name] = StorySheet(self._stories[name])
+            sheet = self._sheets[name] = StudySheet(self._studies[name])
             sheet.view.open_wanted.connect(self._open_run)
             self._column.addWidget(sheet, 1)
         self.sheet = self._sheets[name]
@@ -96,7 +96,7 @@ class StoryPage(View):
         self.setFocus()
 
     def show_session(self, session: Session) -> None:
-        """Do nothing, because a story does not depend on the open session."""
+        """Do nothing, because a study does not depend on the open session."""
 
     def set_theme(self, theme: Theme) -> None:
         """Apply the colors of ``theme``."""
@@ -109,9 +109,9 @@ class StoryPage(View):
             self._watched = None
             self._context.session.pause()
 
-    def _open_run(self, result: StoryResult, time_us: int) -> None:
+    def _open_run(self, result: StudyResult, time_us: int) -> None:
         """Open a copy of a run, so that the user's actions do not change the timelines on this page."""
-        title = f"{result.story.title} ({result.story.positions_text(result.positions)})"
+        title = f"{result.study.title} ({result.study.positions_text(result.positions)})"
         session = Session.of_player(result.runner, Checker(result.history))
         session.title = title
         session.seek(time_us)

@@ -1,14 +1,14 @@
-"""Tests of a story's sliders, timelines and curve."""
+"""Tests of a study's sliders, timelines and curve."""
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
-from raftviz.tools.experiments.stories import read_story, shipped_story
+from raftviz.tools.experiments.studies import read_study, shipped_study
 from raftviz.tools.experiments.sweep import curve_steps
 from raftviz.ui.base.widgets import chunked_task
-from raftviz.ui.tools.experiments.story_controller import StoryController
-from raftviz.ui.tools.experiments.story_page import StorySheet
+from raftviz.ui.tools.experiments.study_controller import StudyController
+from raftviz.ui.tools.experiments.study_page import StudySheet
 
 LEFT = Qt.MouseButton.LeftButton
 ELECTION = "raft 1\ncluster 3\nslider latency 5ms 40ms\nslider pre_vote off on\nmeasure leader\n"
@@ -18,7 +18,7 @@ WITH_CURVE = ELECTION + "show 0..400ms\nseeds 2\n"
 @pytest.fixture
 def show(qtbot):
     def shown(text=""):
-        sheet = StorySheet(read_story(text) if text else shipped_story("pipelining"))
+        sheet = StudySheet(read_study(text) if text else shipped_study("pipelining"))
         qtbot.addWidget(sheet)
         sheet.resize(900, 500)
         sheet.show()
@@ -32,7 +32,7 @@ def move(sheet, *positions):
     sheet.controller.finish()
 
 
-def test_a_move_returns_before_the_story_runs(show):
+def test_a_move_returns_before_the_study_runs(show):
     sheet = show()
     sheet.sliders.sliders[0].setValue(7)
     assert (sheet.sliders.values[0].text(), sheet.controller.result.positions) == ("8", (0, 0))
@@ -40,7 +40,7 @@ def test_a_move_returns_before_the_story_runs(show):
 
 def test_the_last_position_wins_over_a_run_that_has_begun(qtbot, monkeypatch):
     monkeypatch.setattr(chunked_task, "SLICE_S", 0)
-    controller = StoryController(shipped_story("pipelining"))
+    controller = StudyController(shipped_study("pipelining"))
     controller.move(0, 3)
     controller.findChild(chunked_task.BackgroundSteps).timeout.emit()
     assert controller.result.positions == (0, 0)
@@ -113,7 +113,7 @@ class TestCurve:
         for positions in ((0, 0), (0, 1), (1, 0)):
             move(sheet, *positions)
             qtbot.waitUntil(lambda: not sheet.view.curve.is_simulating)
-            *_, expected = curve_steps(sheet.controller.story, positions)
+            *_, expected = curve_steps(sheet.controller.study, positions)
             assert sheet.view.curve.points == expected
 
     def test_it_simulates_only_while_it_is_visible(self, show):

@@ -1,11 +1,11 @@
-"""Tests of reading stories and their sliders."""
+"""Tests of reading studies and their sliders."""
 
 import pytest
 
 from raftviz.resources import asset_path
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.experiments.measures import MEASURES
-from raftviz.tools.experiments.stories import STORY_WORDS, read_story
+from raftviz.tools.experiments.studies import STUDY_WORDS, read_study
 
 START = "raft 1\ncluster 3\n"
 
@@ -22,7 +22,7 @@ START = "raft 1\ncluster 3\n"
     ],
 )
 def test_values_of_a_slider(line: str, values: str) -> None:
-    assert read_story(START + line).sliders[0].values == tuple(values.split())
+    assert read_study(START + line).sliders[0].values == tuple(values.split())
 
 
 @pytest.mark.parametrize(
@@ -51,20 +51,20 @@ def test_values_of_a_slider(line: str, values: str) -> None:
 def test_error_names_the_marked_place(lines: str) -> None:
     text = START + lines
     with pytest.raises(ScriptError) as raised:
-        read_story(text.replace("^", ""))
+        read_study(text.replace("^", ""))
     rows = text.splitlines()
     assert (raised.value.line, raised.value.column) == (len(rows), rows[-1].index("^") + 1)
 
 
 def test_sliders_begin_at_the_first_prepared_position() -> None:
-    assert read_story(START + "prepare 1s\nslider heartbeat 5ms 1000ms").start == (1,)
+    assert read_study(START + "prepare 1s\nslider heartbeat 5ms 1000ms").start == (1,)
 
 
 def test_guide_has_a_valid_example_and_names_each_line_and_measure() -> None:
     guide = asset_path("guides", "scenario-language.md").read_text(encoding="utf-8")
     section = guide.partition("## Stories with sliders")[2].partition("\n## ")[0]
-    assert read_story(section.split("```")[1].removeprefix("text")).sliders
-    assert [word for word in (*STORY_WORDS, *MEASURES) if f"`{word}" not in section] == []
+    assert read_study(section.split("```")[1].removeprefix("text")).sliders
+    assert [word for word in (*STUDY_WORDS, *MEASURES) if f"`{word}" not in section] == []
 
 
 @pytest.mark.parametrize(
@@ -80,7 +80,7 @@ def test_guide_has_a_valid_example_and_names_each_line_and_measure() -> None:
 def test_a_space_before_a_unit_changes_no_value(lines):
     compact = lines.replace(" ms", "ms").replace(" %", "%")
     assert (
-        read_story(START + lines).sliders[0].texts == read_story(START + compact).sliders[0].texts
+        read_study(START + lines).sliders[0].texts == read_study(START + compact).sliders[0].texts
     )
 
 
@@ -95,5 +95,5 @@ def test_a_space_before_a_unit_changes_no_value(lines):
         ("\nslider requests off 50ms", "tickets"),
     ],
 )
-def test_only_a_story_with_clients_measures_responses_by_default(rest, measure):
-    assert read_story(START.rstrip() + rest).measures[0] == measure
+def test_only_a_study_with_clients_measures_responses_by_default(rest, measure):
+    assert read_study(START.rstrip() + rest).measures[0] == measure

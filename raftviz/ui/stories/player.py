@@ -13,8 +13,8 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.stories.endings import EndingsView
-from raftviz.ui.teaching.stories.story import SideStory, StoryStops
+from raftviz.ui.stories.endings import EndingsView
+from raftviz.ui.stories.story import SideStory, StoryStops
 
 StorySearch = Generator[None, None, SideStory]
 

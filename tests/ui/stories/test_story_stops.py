@@ -4,8 +4,8 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.ui.teaching.stories.session import ContinuationSession
-from raftviz.ui.teaching.stories.story import SideStory, StoryStops
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import SideStory, StoryStops
 
 ELECTION = "raft 1\ncluster 3 latency=10ms\ntimeout S1\nrun 100ms\n"
 ALL = ["opening", "first", "second", "outcome"]

@@ -1,4 +1,4 @@
-"""Runs for the tests of milestones and of the story."""
+"""Runs for the tests of milestones and of the chronicle."""
 
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

@@ -1,4 +1,4 @@
-"""The sliders of a story, with the result of its run below them."""
+"""The sliders of a study, with the result of its run below them."""
 
 from functools import partial
 
@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, field_labe
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.base.widgets.plain_text import literal, set_plain
-from raftviz.ui.tools.experiments.story_controller import StoryController
+from raftviz.ui.tools.experiments.study_controller import StudyController
 
 _Key = Qt.Key
 _KEYS = (_Key.Key_Left, _Key.Key_Right, _Key.Key_Up, _Key.Key_Down, _Key.Key_Home, _Key.Key_End)
@@ -58,19 +58,19 @@ class SettingSlider(QSlider):
         event.ignore()
 
 
-class StorySliders(QWidget):
-    """A column with the sliders of a story, and the result in one large sentence."""
+class StudySliders(QWidget):
+    """A column with the sliders of a study, and the result in one large sentence."""
 
-    def __init__(self, controller: StoryController) -> None:
+    def __init__(self, controller: StudyController) -> None:
         super().__init__()
         self._controller = controller
-        self.sliders = [SettingSlider(slider) for slider in controller.story.sliders]
+        self.sliders = [SettingSlider(slider) for slider in controller.study.sliders]
         self.values = [text_label(bold=True, wraps=False) for _ in self.sliders]
         self.headline = text_label(scale=TASK_SCALE, bold=True)
         self.second_line = text_label(tone="muted", scale=READING_SCALE)
         self.notes = text_label(tone="strong")
         column = column_layout(self, margins=0, spacing=2)
-        for index, slider in enumerate(controller.story.sliders):
+        for index, slider in enumerate(controller.study.sliders):
             widget = self.sliders[index]
             label = field_label(slider.label, widget)
             set_plain(label, literal(slider.label))
@@ -91,7 +91,7 @@ class StorySliders(QWidget):
     def _show_positions(self) -> None:
         for index, position in enumerate(self._controller.positions):
             widget = self.sliders[index]
-            text = self._controller.story.sliders[index].texts[position]
+            text = self._controller.study.sliders[index].texts[position]
             with QSignalBlocker(widget):
                 widget.setValue(position)
             widget.setAccessibleDescription(text)
@@ -104,4 +104,4 @@ class StorySliders(QWidget):
         set_plain(self.notes, "\n".join(result.notes))
         self.notes.setVisible(bool(result.notes))
         if self.isVisible():
-            announce(self, f"{result.story.positions_text(result.positions)}. {result.headline}")
+            announce(self, f"{result.study.positions_text(result.positions)}. {result.headline}")

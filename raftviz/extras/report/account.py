@@ -30,7 +30,7 @@ _DATE_US = 10**15
 """Times after this number of µs are dates. Smaller numbers count from the start of the program."""
 
 _FACTS = frozenset(FACTS) - {*IDENTITY, "other_name", "cluster", "error"}
-"""The facts that tell the story. Large logs contain many lines without them."""
+"""The facts that tell the account. Large logs contain many lines without them."""
 
 _PROCESS_EVENTS = ("start", "stop", "panic", "slow-disk")
 
@@ -49,7 +49,7 @@ def _has_lost_role(sight: Sight) -> bool:
     return event == "not-leader" or (event == "lost-leader" and is_itself)
 
 
-class ClusterStory:
+class ClusterAccount:
     """What happened in a cluster, according to its logs. Run the generator ``reading`` until it ends."""
 
     state: EndState
@@ -140,7 +140,7 @@ class ClusterStory:
         return losses
 
     def _sights(self) -> Iterator[Sight]:
-        """Yield the lines that tell the story. The banner of a start has no time, so a later line replaces it."""
+        """Yield the lines that tell the account. The banner of a start has no time, so a later line replaces it."""
         banners: dict[int, Sight] = {}
         # The time of a banner is that of its wrapper. Only other lines can supply its year and zone.
         lone = {

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.tools.experiments.stories import shipped_stories, typical_story
+from raftviz.tools.experiments.studies import shipped_studies, typical_study
 from raftviz.ui.base.files.controller import KEPT
 from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
@@ -57,12 +57,12 @@ def test_an_arrow_key_moves_the_slider_and_not_the_time(person):
     assert (page.sheet.controller.positions, person.session.time_us) == ((2, 0), 0)
 
 
-@pytest.mark.parametrize("name", shipped_stories())
+@pytest.mark.parametrize("name", shipped_studies())
 def test_a_click_opens_a_copy_of_the_run_at_that_time(person, qtbot, name):
     page = open_page(person)
     page.buttons[name].click()
     controller = page.sheet.controller
-    controller.set_positions(controller.story.prepared[-1])
+    controller.set_positions(controller.study.prepared[-1])
     controller.finish()
     time_us = watch(person, qtbot, page.sheet.view.timeline)
     session, shown = person.session, controller.result.branch
@@ -110,4 +110,4 @@ def test_the_user_can_keep_other_work_open(person, monkeypatch, work):
 def test_the_page_shows_a_typical_run(person):
     page = open_page(person)
     page.choose("pre-vote")
-    assert page.sheet.controller.story == typical_story("pre-vote")
+    assert page.sheet.controller.study == typical_study("pre-vote")

@@ -1,4 +1,7 @@
-"""Read a story: a scenario with lines that add sliders and say what to measure."""
+"""Read a study: a scenario with lines that add sliders and say what to measure.
+
+Files, commands and messages call a study a “story”.
+"""
 
 import operator
 import re
@@ -20,11 +23,11 @@ from raftviz.tools.experiments.sliders import Slider, read_slider, server_starts
 Positions = tuple[int, ...]
 """For each slider, the index of one of its values."""
 
-STORY_WORDS = ("slider", "show", "measure", "timers", "seeds", "prepare", "goal", "about", "omits")
-"""The first words of the lines that a story adds to a scenario."""
+STUDY_WORDS = ("slider", "show", "measure", "timers", "seeds", "prepare", "goal", "about", "omits")
+"""The first words of the lines that a study adds to a scenario."""
 
 _TYPICAL_SEEDS = {"latency": 1, "split-votes": 504, "pre-vote": 23}
-"""For each ready story that depends on chance, a seed whose results are near the medians of its curve."""
+"""For each ready study that depends on chance, a seed whose results are near the medians of its curve."""
 
 _COMPARISONS = {
     "<=": operator.le,
@@ -50,7 +53,7 @@ class GoalLimit:
 
 
 @attrs.frozen
-class SliderStory:
+class SliderStudy:
     """A scenario that runs again for each position of its sliders.
 
     The timeline and all numbers cover ``start_us`` to ``end_us``. If ``end_us`` is 0, they end with the
@@ -119,72 +122,72 @@ def _has_clients(scenario: Scenario) -> bool:
     return bool(scenario.settings.requests_us)
 
 
-def shipped_stories() -> dict[str, Path]:
-    """Return the names and paths of the ready stories. The number before each name gives their order."""
+def shipped_studies() -> dict[str, Path]:
+    """Return the names and paths of the ready studies. The number before each name gives their order."""
     paths = sorted(asset_path("stories").glob("*.story"))
     return {path.stem.partition("-")[2]: path for path in paths}
 
 
-def shipped_story(name: str) -> SliderStory:
-    """Return the ready story with a name from ``shipped_stories``."""
-    return read_story(shipped_stories()[name].read_text(encoding="utf-8"))
+def shipped_study(name: str) -> SliderStudy:
+    """Return the ready study with a name from ``shipped_studies``."""
+    return read_study(shipped_studies()[name].read_text(encoding="utf-8"))
 
 
-def typical_story(name: str) -> SliderStory:
-    """Return a ready story with a seed that gives typical results.
+def typical_study(name: str) -> SliderStudy:
+    """Return a ready study with a seed that gives typical results.
 
     The seed in its file cannot change, because points of homework and results of commands depend on it.
     """
-    story = shipped_story(name)
-    settings = story.scenario.settings
+    study = shipped_study(name)
+    settings = study.scenario.settings
     settings = attrs.evolve(settings, seed=_TYPICAL_SEEDS.get(name, settings.seed))
-    return attrs.evolve(story, scenario=attrs.evolve(story.scenario, settings=settings))
+    return attrs.evolve(study, scenario=attrs.evolve(study.scenario, settings=settings))
 
 
-def is_story_line(source: str) -> bool:
-    """Return whether a line begins with one of the ``STORY_WORDS``."""
-    return any(word in STORY_WORDS for word in keyword(source).split()[:1])
+def is_study_line(source: str) -> bool:
+    """Return whether a line begins with one of the ``STUDY_WORDS``."""
+    return any(word in STUDY_WORDS for word in keyword(source).split()[:1])
 
 
-def read_story(text: str) -> SliderStory:
-    """Read a story. A plain scenario is a story without sliders. Raises ScriptError."""
+def read_study(text: str) -> SliderStudy:
+    """Read a study. A plain scenario is a study without sliders. Raises ScriptError."""
     lines = text.splitlines()
-    own = {number: source for number, source in enumerate(lines, 1) if is_story_line(source)}
+    own = {number: source for number, source in enumerate(lines, 1) if is_study_line(source)}
     rest = ("" if number in own else source for number, source in enumerate(lines, 1))
-    return with_lines(SliderStory(parse_scenario("\n".join(rest))), own.items())
+    return with_lines(SliderStudy(parse_scenario("\n".join(rest))), own.items())
 
 
-def with_lines(story: SliderStory, lines: Iterable[tuple[int, str]]) -> SliderStory:
-    """Return a story with these numbered lines. They replace its lines of the same kinds.
+def with_lines(study: SliderStudy, lines: Iterable[tuple[int, str]]) -> SliderStudy:
+    """Return a study with these numbered lines. They replace its lines of the same kinds.
 
     Raises ScriptError.
     """
-    by_word: dict[str, list[TokenStream]] = {word: [] for word in STORY_WORDS}
+    by_word: dict[str, list[TokenStream]] = {word: [] for word in STUDY_WORDS}
     for number, source in lines:
-        servers = len(server_starts(story.scenario))
+        servers = len(server_starts(study.scenario))
         line = TokenStream(tokenize(source, number), number, len(source) + 1, servers)
         if line.words:
             first = line.take("a word")
             if first.keyword not in by_word:
-                raise line.unknown(f"a story has no line {first}", first, STORY_WORDS)
+                raise line.unknown(f"a story has no line {first}", first, STUDY_WORDS)
             by_word[first.keyword].append(line)
     for word, group in by_word.items():
         if group:
-            story = _with_group(story, word, group)
+            study = _with_group(study, word, group)
         for line in group:
             line.end()
-    return story
+    return study
 
 
-def _with_group(story: SliderStory, word: str, lines: list[TokenStream]) -> SliderStory:
-    """Return the story with all lines that begin with the same word."""
+def _with_group(study: SliderStudy, word: str, lines: list[TokenStream]) -> SliderStudy:
+    """Return the study with all lines that begin with the same word."""
     line = lines[-1]
     if len(lines) > 1 and word in ("show", "measure", "seeds"):
         raise line.error(f"a story can have only one line “{word}”", line.words[0])
     changes: dict[str, Any]
     match word:
         case "slider":
-            changes = {"sliders": _read_sliders(story, lines), "chosen_positions": ()}
+            changes = {"sliders": _read_sliders(study, lines), "chosen_positions": ()}
         case "show":
             start_us, end_us = line.span()
             if start_us == end_us:
@@ -203,18 +206,18 @@ def _with_group(story: SliderStory, word: str, lines: list[TokenStream]) -> Slid
         case "seeds":
             changes = {"seeds": line.count(0, 1_000)}
         case "prepare":
-            changes = {"chosen_positions": tuple(map(story.read_positions, lines))}
+            changes = {"chosen_positions": tuple(map(study.read_positions, lines))}
         case "goal":
             changes = {"goal": tuple(limit for line in lines for limit in read_goal(line))}
         case _:
             changes = {word: " ".join(line.quoted("a text") for line in lines)}
-    return attrs.evolve(story, **changes)
+    return attrs.evolve(study, **changes)
 
 
-def _read_sliders(story: SliderStory, lines: list[TokenStream]) -> tuple[Slider, ...]:
+def _read_sliders(study: SliderStudy, lines: list[TokenStream]) -> tuple[Slider, ...]:
     sliders: dict[tuple[str, int], Slider] = {}
     for line in lines:
-        slider = read_slider(line, story.scenario.settings)
+        slider = read_slider(line, study.scenario.settings)
         if len(set(slider.texts)) < max(2, len(slider.texts)):
             raise line.error("a slider needs two or more values, which all differ", line.words[2])
         if (slider.setting, slider.server) in sliders:

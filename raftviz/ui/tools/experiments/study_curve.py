@@ -1,4 +1,4 @@
-"""A chart of a story's result for many seeds, so that one lucky run teaches nothing false."""
+"""A chart of a study's result for many seeds, so that one lucky run teaches nothing false."""
 
 import time
 from collections.abc import Generator
@@ -9,28 +9,28 @@ from PySide6.QtCore import QPointF, QSize
 from PySide6.QtGui import QHideEvent, QShowEvent
 
 from raftviz.system.plurals import counted
-from raftviz.tools.experiments.stories import Positions
+from raftviz.tools.experiments.studies import Positions
 from raftviz.tools.experiments.sweep import CurvePoint, curve_label, curve_steps
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.run_chart import RunChart
-from raftviz.ui.tools.experiments.story_controller import StoryController
+from raftviz.ui.tools.experiments.study_controller import StudyController
 
 _SLICE_S = 0.005
 """The simulation pauses after this time in seconds, so that a drag stays smooth."""
 
 
-class StoryCurve(RunChart):
+class StudyCurve(RunChart):
     """The median and the range of the result at each position of the first slider. A click moves this slider.
 
     The chart simulates only while it is visible. Its owner places the ``caption``.
     """
 
-    def __init__(self, controller: StoryController) -> None:
+    def __init__(self, controller: StudyController) -> None:
         super().__init__("The result of many runs")
-        self._controller, self._slider = controller, controller.story.sliders[0]
+        self._controller, self._slider = controller, controller.study.sliders[0]
         self._curves: dict[Positions, tuple[CurvePoint, ...]] = {}
         self._tasks: dict[Positions, Generator[None, None, None]] = {}
         """The simulation of each curve, by the positions of the other sliders."""
@@ -62,7 +62,7 @@ class StoryCurve(RunChart):
         self._draw()
 
     def _simulating(self, positions: Positions) -> Generator[None, None, None]:
-        for points in curve_steps(self._controller.story, positions):
+        for points in curve_steps(self._controller.study, positions):
             if points:
                 self._curves[positions[1:]] = points
                 self._draw()
@@ -95,7 +95,7 @@ class StoryCurve(RunChart):
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
         runs = counted(points[0].runs, "run") if points else "several runs"
         self.caption.setText(
-            f"The {curve_label(self._controller.story)} in {runs} "
+            f"The {curve_label(self._controller.study)} in {runs} "
             "of each setting. The dot is this run, the line is the median, and bars show the range."
             + (" At ×, some runs did not finish." if crosses else "")
         )

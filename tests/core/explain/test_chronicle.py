@@ -1,12 +1,12 @@
-"""Tests of the story of a run, and of the sentences about its milestones."""
+"""Tests of the chronicle of a run, and of the sentences about its milestones."""
 
 import random
 
 import attrs
 import pytest
 
+from raftviz.core.explain.chronicle import EARLIER, MOST_LINES, Chronicle
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.story import EARLIER, MOST_LINES, Story
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
@@ -15,8 +15,8 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.variants import VARIANTS
-from tests.core.explain.story_lines import lines
-from tests.core.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped
+from tests.core.explain.chronicle_lines import lines
+from tests.core.session.sample_runs import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped
 
 
 def last_moment(session, kind):
@@ -37,42 +37,44 @@ def test_each_term_has_a_heading():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["partition", "lost-entry", "returning-server", "stale-read"])
-def test_the_story_of_an_earlier_time_does_not_depend_on_later_events(name):
+def test_the_chronicle_of_an_earlier_time_does_not_depend_on_later_events(name):
     session = shipped(name)
-    story = Story(session.milestones, session.branch)
-    story.lines(session.moment)
+    chronicle = Chronicle(session.milestones, session.branch)
+    chronicle.lines(session.moment)
     for count in range(0, session.count, 17):
         session.seek_event(count)
-        assert story.lines(session.moment) == lines(session)
+        assert chronicle.lines(session.moment) == lines(session)
         assert all(line.number <= count for line in lines(session))
 
 
-def test_background_traffic_does_not_make_the_story_longer():
+def test_background_traffic_does_not_make_the_chronicle_longer():
     assert len(lines(played(TRAFFIC + "run 3s"))) == len(lines(played(TRAFFIC)))
 
 
-def test_endless_elections_and_retries_do_not_make_the_story_longer():
+def test_endless_elections_and_retries_do_not_make_the_chronicle_longer():
     text = ELECTED + "crash S1\ncrash S2\ncrash S3\nrequest x=1\n"
     assert len(lines(played(text + "run 20s"))) == len(lines(played(text + "run 5s")))
 
 
-def test_a_long_story_begins_with_a_line_that_leads_to_earlier_events():
-    story = lines(played(ELECTED + "pause S5\nresume S5\n" * MOST_LINES))
-    assert story[0].text == EARLIER
-    assert len([line for line in story[1:] if not line.is_heading]) == MOST_LINES
+def test_a_long_chronicle_begins_with_a_line_that_leads_to_earlier_events():
+    chronicle = lines(played(ELECTED + "pause S5\nresume S5\n" * MOST_LINES))
+    assert chronicle[0].text == EARLIER
+    assert len([line for line in chronicle[1:] if not line.is_heading]) == MOST_LINES
 
 
 def test_an_earlier_command_has_only_one_line():
-    story = lines(played(ELECTED + "request x=1 to S1\nrun 100ms\nrequest y=2 to S1\nrun 100ms"))
-    assert sum("x=1" in line.text for line in story) == 1
-    assert sum("y=2" in line.text for line in story) > 4
+    chronicle = lines(
+        played(ELECTED + "request x=1 to S1\nrun 100ms\nrequest y=2 to S1\nrun 100ms")
+    )
+    assert sum("x=1" in line.text for line in chronicle) == 1
+    assert sum("y=2" in line.text for line in chronicle) > 4
 
 
-def reachable(story, moment):
+def reachable(chronicle, moment):
     """Return the lines that a user gets by unfolding one line after the other."""
     unfolded = set()
     while True:
-        found = story.lines(moment, unfolded, most=10_000)
+        found = chronicle.lines(moment, unfolded, most=10_000)
         folds = {line.fold for line in found if line.folded > 0}
         if not folds:
             return {(line.number, line.text) for line in found}
@@ -80,12 +82,14 @@ def reachable(story, moment):
 
 
 def assert_no_line_is_deleted(session):
-    story, shown = Story(session.milestones, session.branch), set()
+    chronicle, shown = Chronicle(session.milestones, session.branch), set()
     milestones = session.milestones.between(session.branch, 0, session.count)
     for milestone in milestones:
         moment = moment_after(session.moment, milestone.number + 1)
-        shown |= {(line.number, line.text) for line in story.lines(moment) if not line.is_heading}
-        assert shown <= reachable(story, moment)
+        shown |= {
+            (line.number, line.text) for line in chronicle.lines(moment) if not line.is_heading
+        }
+        assert shown <= reachable(chronicle, moment)
     assert shown
 
 

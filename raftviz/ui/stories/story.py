@@ -3,7 +3,7 @@
 import attrs
 
 from raftviz.ui.stage.model.cards.table import LogsTable
-from raftviz.ui.teaching.stories.session import ContinuationSession
+from raftviz.ui.stories.session import ContinuationSession
 
 
 @attrs.frozen

@@ -12,7 +12,7 @@ from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import machine_view
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.teaching.stories.session import ContinuationSession
+from raftviz.ui.stories.session import ContinuationSession
 
 
 def ending_tables(

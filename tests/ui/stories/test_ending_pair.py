@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.pieces import CapsuleLook
 from raftviz.ui.stage.logs.series import LogsSeries
-from raftviz.ui.teaching.stories.ending_tables import hall_tables, harm_tables
+from raftviz.ui.stories.ending_tables import hall_tables, harm_tables
 from tests.core.sim.whiteboards import COMMITTED, board
 
 

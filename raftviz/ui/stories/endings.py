@@ -15,8 +15,8 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.stories.ending_tables import hall_tables
-from raftviz.ui.teaching.stories.story import RunEnding
+from raftviz.ui.stories.ending_tables import hall_tables
+from raftviz.ui.stories.story import RunEnding
 
 _TITLE_SIZE, _LINE_SIZE = 0.024, 0.0195
 """The sizes of the texts on a slide, as parts of the stage's width."""

@@ -1,11 +1,11 @@
-"""The timeline of a story's run, below the run that was kept for comparison."""
+"""The timeline of a study's run, below the run that was kept for comparison."""
 
 from PySide6.QtCore import QEvent, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.tools.experiments.stories import SliderStory
-from raftviz.tools.experiments.sweep import StoryResult
+from raftviz.tools.experiments.studies import SliderStudy
+from raftviz.tools.experiments.sweep import StudyResult
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
@@ -15,8 +15,8 @@ from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
-from raftviz.ui.tools.experiments.story_controller import StoryController
-from raftviz.ui.tools.experiments.story_curve import StoryCurve
+from raftviz.ui.tools.experiments.study_controller import StudyController
+from raftviz.ui.tools.experiments.study_curve import StudyCurve
 
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
@@ -24,16 +24,16 @@ _LOWEST, _HIGHEST = 0.62, 2.2
 """The limits of a timeline's height, as factors of its comfortable height."""
 
 
-class StoryTimeline(QWidget):
+class StudyTimeline(QWidget):
     """The timeline of one run."""
 
     open_wanted = Signal(object, object)
-    """Emitted with the ``StoryResult`` and the time in µs that the user has clicked."""
+    """Emitted with the ``StudyResult`` and the time in µs that the user has clicked."""
 
     def __init__(self, name: str) -> None:
         super().__init__()
         self.theme = LIGHT
-        self.result: StoryResult | None = None
+        self.result: StudyResult | None = None
         self.end_us = 0
         self._timeline: FixedTimeline | None = None
         self.setAccessibleName(name)
@@ -42,17 +42,17 @@ class StoryTimeline(QWidget):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
 
-    def show_run(self, result: StoryResult, end_us: int) -> None:
+    def show_run(self, result: StudyResult, end_us: int) -> None:
         """Show a run on an axis that ends at ``end_us``."""
         if (result, end_us) == (self.result, self.end_us):
             return
-        self.result, self.end_us, story = result, end_us, result.story
+        self.result, self.end_us, study = result, end_us, result.study
         self._timeline = FixedTimeline(
             result.history,
             result.branch,
-            story.start_us,
+            study.start_us,
             end_us,
-            timers=story.shows_timers,
+            timers=study.shows_timers,
             head_us=result.end_us,
         )
         self.updateGeometry()
@@ -107,21 +107,21 @@ class StoryTimeline(QWidget):
         return keep_keys(event, _ENTER) or super().event(event)
 
 
-class StoryView(QWidget):
-    """The timelines of the kept run and the current run on one scale, and the curve if the story has one.
+class StudyView(QWidget):
+    """The timelines of the kept run and the current run on one scale, and the curve if the study has one.
 
     If ``places_curve`` is False, the caller must put the curve and its caption into a layout.
     """
 
     open_wanted = Signal(object, object)
-    """Emitted with a ``StoryResult`` and the time in µs at which the user wants to watch this run."""
+    """Emitted with a ``StudyResult`` and the time in µs at which the user wants to watch this run."""
 
-    def __init__(self, controller: StoryController, *, places_curve: bool = True) -> None:
+    def __init__(self, controller: StudyController, *, places_curve: bool = True) -> None:
         super().__init__()
-        self._controller, story = controller, controller.story
-        self._end_us = story.end_us
-        self.kept = StoryTimeline("Timeline of the kept run")
-        self.timeline = StoryTimeline("Timeline of the current run")
+        self._controller, study = controller, controller.study
+        self._end_us = study.end_us
+        self.kept = StudyTimeline("Timeline of the kept run")
+        self.timeline = StudyTimeline("Timeline of the current run")
         self.kept_title, self._title = text_label(tone="muted"), ElidedLabel()
         self._title.setTextFormat(Qt.TextFormat.PlainText)
         self._title.setProperty("tone", "strong")
@@ -138,7 +138,7 @@ class StoryView(QWidget):
             margins=0,
             spacing=4,
         )
-        self.curve = StoryCurve(controller) if story.seeds and story.sliders else None
+        self.curve = StudyCurve(controller) if study.seeds and study.sliders else None
         if self.curve is not None and places_curve:
             add_items(column, (self.curve, 50), self.curve.caption)
         column.addStretch(0)
@@ -155,21 +155,21 @@ class StoryView(QWidget):
         self.update()
 
     def _show_runs(self) -> None:
-        story, result, kept = self._controller.story, self._controller.result, self._controller.kept
-        # If the story names no end, the scale only grows, so that a faster run looks shorter.
+        study, result, kept = self._controller.study, self._controller.result, self._controller.kept
+        # If the study names no end, the scale only grows, so that a faster run looks shorter.
         self._end_us = max(self._end_us, result.end_us, kept.end_us if kept else 0)
         self.timeline.show_run(result, self._end_us)
         self._title.show_text(f"Now: {result.headline}" if kept else "")
         if kept is not None:
             self.kept.show_run(kept, self._end_us)
             results = ". ".join(filter(None, (kept.headline, kept.second_line.rstrip("."))))
-            set_plain(self.kept_title, f"Kept ({story.positions_text(kept.positions)}): {results}.")
+            set_plain(self.kept_title, f"Kept ({study.positions_text(kept.positions)}): {results}.")
         for widget in (self.kept, self.kept_title, self.remove_button):
             widget.setVisible(kept is not None)
 
 
-def timeline_key(story: SliderStory) -> str:
-    """Return the sentences that explain the symbols in the timeline of a story."""
+def timeline_key(study: SliderStudy) -> str:
+    """Return the sentences that explain the symbols in the timeline of a study."""
     key = "Slanted lines are messages, and green dots are tickets."
     bars = "Gray bars are election timers, striped bars candidates, and colored bars leaders."
-    return f"{key} {bars}" if story.shows_timers else key
+    return f"{key} {bars}" if study.shows_timers else key
