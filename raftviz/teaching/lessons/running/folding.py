@@ -1,8 +1,48 @@
-"""Decide which texts of a step are unfolded.
+"""Decide which texts of a step are unfolded, so that the words always fit the picture.
 
-A text is unfolded only while the picture shows its moment. So whatever moves the picture also folds the
-text: a move, an answer, the clock or the play bar. The lesson itself never leaves an unread text. If the
-passage after an explanation needs another picture, it waits until the student continues.
+A lesson may say "S1 has no votes yet". After the student's next move, this sentence is false. So the column
+folds its text into one line, which the student can click to see the text with its picture again. Two rules apply:
+
+1. A text is unfolded only while the picture shows its moment.
+2. The lesson itself never leaves an unread text. Only the student does.
+
+Texts and moments
+-----------------
+
+A step consists of *passages*. Each but the last ends with *work*: a question, a ``{play}`` or tasks. A passage
+has up to two *texts*: the narration before its work, and the result after it. The *moment* of a text is the
+position in the student's own run that the text describes. ``passage_texts.py`` finds these texts and moments.
+
+No text stores whether it is folded. Instead, ``PassageFolder.folding`` compares the moments with the session's
+cursor at each call. So moves, the clock, the play bar and Undo all obey rule 1 without knowing about it.
+
+Several texts can share a moment. The *newest* ones win: those that have appeared since the student last
+finished some work. If the student pauses in the past, the last text of that moment unfolds.
+
+An example
+----------
+
+Passage 1 asks who wins an election. Passage 2 crashes the winner, and then sets a task::
+
+    the student         the picture shows      unfolded
+    begins the step     the candidates         narration 1, with the question
+    answers             the deciding vote      result 1
+    clicks Continue     the crashed leader     narration 2, with the task
+    clicks narration 1  the candidates         narration 1
+    clicks Return       the crashed leader     narration 2, with the task
+
+In the second row, the progress has already reached passage 2. But showing the crash would fold the result
+before the student could read it. So passage 2 ``waits``, which is rule 2. A passage that needs no other picture
+appears together with the result.
+
+The fourth row uses the only state of this module: ``opened`` remembers the text and the way back. Meanwhile,
+the lesson observes no events and refuses actions, so an old picture cannot finish a task.
+
+Where time does not decide
+--------------------------
+
+A slide chooses its pictures itself, and some steps have no run or compare two runs. These show their newest
+texts at any time. In a step with sliders, the positions of the sliders take the place of the moment.
 """
 
 from itertools import takewhile

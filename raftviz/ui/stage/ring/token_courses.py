@@ -1,12 +1,49 @@
-"""Plans how a token moves along its lane, so that it keeps clear of the other tokens.
+"""Plan how a token moves along its lane, so that it keeps clear of the other tokens.
 
-Moving tokens apart in each frame would make them jump whenever a message appears or arrives. So a token gets
-its whole course when it appears, and gives way to the tokens that already have one. It never moves backwards.
-If no course is free, the tokens that meet take turns to change the rest of their courses. A meeting costs more
-each time that it remains, so a token then moves towards another neighbor, which may have more room.
+A message is drawn as a *token* on a *lane*, the curve from its sender to its receiver. Lanes cross, so tokens
+at an even speed would cover each other. Pushing them apart in each frame would make them jump whenever a message
+appears or arrives. So a token gets its whole *course* when it appears, and a frame only looks up its position.
 
-The search divides the flight into steps, and the lane into places. A table has a row for each step, and a column
-for each place.
+The simulation fixes when a message leaves and arrives, and the layout fixes its lane. A course can only choose
+where on this lane the token is in between. It may wait or hurry, but not turn back, which would look like a response.
+
+The course of one token
+-----------------------
+
+The search divides the flight into *steps*, and the lane into as many *places*. A table has a row for each step,
+and a column for each place. An undisturbed token follows the diagonal. In this smaller table, another token (#)
+crosses the lane, so our token (o) waits and then catches up::
+
+            sender      receiver
+    step 0     o . . . . .
+    step 1     . o . . . .
+    step 2     . o # # . .
+    step 3     . o # # . .
+    step 4     . . . o . .
+    step 5     . . . . . o
+
+``_taken`` marks the cells of another token. These cells are expensive but allowed, so that a course always exists.
+Meeting the *dot* of a heartbeat costs much less. Small costs for an uneven speed and for the distance from the
+diagonal keep the motion calm. ``_path`` finds the cheapest course by dynamic programming, from the last row upwards.
+A held message does not move, so it takes the cheapest place in its current row.
+
+The courses of all tokens
+-------------------------
+
+Searching all combinations of courses would take too long. So ``with_courses`` plans one token at a time:
+
+1. Each unchanged token keeps its course.
+2. Each other token gives way to those that already have a course.
+3. If tokens still meet, they take turns to plan the rest of their courses again. A meeting costs more each time
+   that it remains. So a trapped token moves towards another neighbor, which may have room to give way.
+
+After ``_MOST_TURNS``, the attempt with the fewest meetings wins, so tokens can still overlap in a crowd.
+
+A visible token must not jump to its new course, so ``continued`` fades out the difference over a few steps.
+This can pull the token back a little, though never behind the place at which its course changed.
+
+The result depends on the earlier courses. To give a moment the same picture however the user reaches it,
+``trajectories.py`` always plans the same events in the same order.
 """
 
 from collections import Counter
