@@ -115,7 +115,8 @@ class _MovePlayer:
         for reign in reigns[:-1]:
             length = self.server(reign.leader).log.last_index + reign.appended
             if not reign.is_elected:
-                self.play(*[acts.Crash(reign.leader)] * self.leads(reign.leader))
+                if self.leads(reign.leader):
+                    self.play(acts.Crash(reign.leader))
                 self.make_leader(reign.leader)
             if self.server(reign.leader).log.last_index < length:  # A no-op can be the new entry.
                 self.write(reign.leader)

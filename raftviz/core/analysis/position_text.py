@@ -498,8 +498,8 @@ def position_text(position: Position) -> str:
         lines.append("index: " + " ".join(map(str, range(assumed + 1, last + 1))))
     for server, whole in position.logs.items():
         notes = [
-            *["leader"] * (server in position.leaders),
-            *["down"] * (server in position.down),
+            *(["leader"] if server in position.leaders else []),
+            *(["down"] if server in position.down else []),
             *([f"term {position.terms[server]}"] if server in position.terms else []),
         ]
         log = whole[assumed:]

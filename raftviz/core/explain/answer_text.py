@@ -110,7 +110,9 @@ def candidacy_text(candidacy: Candidacy) -> Text:
             "{server} starts no <election>, because its log gives it no vote.", server=server
         )
     template = "In a new <term>, {server} gets {votes}"
-    template += " ({voters})" * bool(candidacy.voters) + ", and needs {needed}."
+    if candidacy.voters:
+        template += " ({voters})"
+    template += ", and needs {needed}."
     if members.outgoing:
         template += " The old voters are {old}, and the new voters are {new}."
     higher = [other for other in candidacy.refusing if other not in candidacy.longer]
@@ -175,15 +177,17 @@ def _example(all_steps: Sequence[LeaderSteps]) -> Iterator[Text]:
 
 def _clauses(steps: LeaderSteps) -> Iterator[Text]:
     """Yield the repairs that a leader needs, and then what it does."""
-    repairs: list[Text] = ["the network heals"] * steps.needs_healing
+    repairs: list[Text] = ["the network heals"] if steps.needs_healing else []
     if steps.restarted:
         verb = "restart" if steps.restarted[1:] else "restarts"
         repairs.append(say("{down} {verb}", down=_NAMES.mentions(steps.restarted), verb=verb))
     if repairs:
         yield enumerated(repairs)
-    actions: list[Text] = ["steps down"] * steps.steps_down
-    actions += [say("wins a new <election>")] * steps.needs_election
-    actions += [say("appends an entry of its own <term>")] * steps.appends
+    actions: list[Text] = ["steps down"] if steps.steps_down else []
+    if steps.needs_election:
+        actions.append(say("wins a new <election>"))
+    if steps.appends:
+        actions.append(say("appends an entry of its own <term>"))
     for last in sorted({*steps.copies.values()}, reverse=True):
         receivers = _NAMES.mentions([server for server, own in steps.copies.items() if own == last])
         part = "" if last == steps.last_index else " up to {last:entry}"

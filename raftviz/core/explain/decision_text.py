@@ -140,14 +140,15 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
             last = say(
                 "Its last entry has index {index} and <term> {term}.", index=index, term=last_term
             )
-            empty = "Its log is empty." * bool(receiver.log.last_index)
+            empty = "Its log is empty." if receiver.log.last_index else ""
             return paragraph(request, last if index else empty)
         case RequestVoteResponse(term=term, vote_granted=granted):
             role, is_current = receiver.role, granted and term == receiver.current_term
             is_repeated = (
                 is_current and isinstance(role, Candidate) and flight.source in role.granted
             )
-            verb, again = "gives" if granted else "refuses", " again" * is_repeated
+            verb = "gives" if granted else "refuses"
+            again = " again" if is_repeated else ""
             return say(
                 "{sender} {verb} you its <vote>{again}. The response has <term> {term}.",
                 sender=sender,
@@ -318,7 +319,7 @@ def _session_facts(due: d.DueCommand) -> tuple[Phrase, ...]:
         else f"no request of {due.owner(key)} yet"
         for key in named
     )
-    more = ", and others" * (len(serials) > len(named))
+    more = ", and others" if len(serials) > len(named) else ""
     return entry, say("Your table of sessions has {rows}.", rows=" and ".join(rows) + more)
 
 

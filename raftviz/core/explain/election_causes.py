@@ -73,8 +73,11 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
         return
     votes = sorted((_vote(lookup, me, voter, began), voter) for voter in quorum.agreed)
     needed, in_raft = lookup.needed_texts(quorum)
-    template = "{count} so far" + "; {me} needs {needed}" * bool(needed)
-    template += "; in Raft, it would need {in_raft}" * bool(in_raft)
+    template = "{count} so far"
+    if needed:
+        template += "; {me} needs {needed}"
+    if in_raft:
+        template += "; in Raft, it would need {in_raft}"
     for count, (event, voter) in enumerate(votes, 1):
         who = "itself" if voter == me else lookup.naming.mention(me)
         received = say(

@@ -51,7 +51,8 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     @property
     def fields(self) -> tuple[str, ...]:
         """The lines that a selected message shows beside its token."""
-        return (self.text, *[f"term {self.term}"] * bool(self.term), *self.values)
+        term = [f"term {self.term}"] if self.term else []
+        return (self.text, *term, *self.values)
 
 
 _HEARTBEAT = MessageWords("heartbeat", "heartbeat", is_routine=True)

@@ -66,7 +66,7 @@ class Receipt:
             return self.text, self.result, "error"
         if not self.passenger:
             return self.text, self.result
-        return (self.passenger + " ✗" * self.is_broken,)
+        return (f"{self.passenger} ✗" if self.is_broken else self.passenger,)
 
     @property
     def broken(self) -> "Receipt":

@@ -419,7 +419,8 @@ class RulePhrases:
 
     def read_index(self, result: int, log: Log, commit_index: int, term: int) -> StepPhrase:
         is_new = log.term_at(commit_index) != term
-        return StepPhrase(f"read index {result}" + (f", no commit in term {term}" * is_new))
+        remark = f", no commit in term {term}" if is_new else ""
+        return StepPhrase(f"read index {result}{remark}")
 
     def read_is_ready(self, result: bool, index: int, commit: int, applied: int) -> StepPhrase:
         return StepPhrase(f"lastApplied {_at_least(applied, index)}", result)

@@ -60,7 +60,7 @@ def shown(value: Json) -> str:
     except (ValueError, RecursionError):
         text = "a very large value"
     text = without_control_characters(text[: _SHOWN + 1])
-    return f"“{text[:_SHOWN]}{'…' * (len(text) > _SHOWN)}”"
+    return f"“{text[:_SHOWN]}…”" if len(text) > _SHOWN else f"“{text}”"
 
 
 def integer(value: Json, low: int = 0, high: int = MAX_NUMBER) -> int:

@@ -189,7 +189,7 @@ def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> 
     For the server 0, consider all leaders and followers. Otherwise, ``server`` is one of the two.
     """
     has_usual = len(network.overrides) < settings.servers
-    servers = [0] * has_usual + sorted({*network.overrides, server} - {0})
+    servers = ([0] if has_usual else []) + sorted({*network.overrides, server} - {0})
     current = {
         other_server: settings_of(settings, network, other_server) for other_server in servers
     }

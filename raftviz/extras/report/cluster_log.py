@@ -150,9 +150,8 @@ class ClusterLog:
         ]
         form = MAY_BE_DOUBLES if doubles[1:] else MAY_BE_DOUBLE
         names = ", ".join(self.servers[double - 1] for double in doubles)
-        return [
-            form.format(names, " or ".join(self.servers[server - 1] for server in same))
-        ] * bool(doubles)
+        originals = " or ".join(self.servers[server - 1] for server in same)
+        return [form.format(names, originals)] if doubles else []
 
     def has_own_log(self, server: int) -> bool:
         """Return whether a server wrote some of the lines. Other servers are only mentioned."""

@@ -164,7 +164,7 @@ class LogChoice:
 def known_programs() -> str:
     """Return the list of the logs that raftviz recognizes without a pattern of the user."""
     return "; ".join(
-        pattern.title + f" ({pattern.scope})" * bool(pattern.scope)
+        f"{pattern.title} ({pattern.scope})" if pattern.scope else pattern.title
         for pattern in shipped_patterns()
     )
 

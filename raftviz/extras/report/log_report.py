@@ -221,7 +221,7 @@ class LogReport:
         """Return what limits the report, each sentence once for all clusters."""
         scope = self.account.log.files[0].pattern.scope
         notes = (note for report in (self, *self.earlier) for note in report.notes)
-        about_scope = [f"For leaders and elections, raftviz reads {scope}."] * bool(scope)
+        about_scope = [f"For leaders and elections, raftviz reads {scope}."] if scope else []
         return [*dict.fromkeys([*about_scope, *notes, self.unchecked()])]
 
     def _span(self) -> str:

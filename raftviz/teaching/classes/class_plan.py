@@ -178,7 +178,7 @@ def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | 
 
 def points_text(points: int) -> str:
     """Return a text such as ``1 point`` or ``3 points``."""
-    return f"{points} point{'s' * (points != 1)}"
+    return f"{points} point" if points == 1 else f"{points} points"
 
 
 @attrs.frozen

@@ -72,7 +72,8 @@ def place_in(folder: Path, source: Path) -> str:
     if is_safe_picture(name, SLIDE_ENDINGS):
         return name
     stem = re.sub(r'[\0-\x1f\x7f\ud800-\udfff:\\*?"<>|]', "-", source.stem)
-    names = (f"{stem}{f'-{number}' * (number > 1)}{slide_ending(source)}" for number in count(1))
+    ending = slide_ending(source)
+    names = (f"{stem}-{number}{ending}" if number > 1 else stem + ending for number in count(1))
     copies = (FileCopy(source, folder / name) for name in names)
     copy = next(
         copy

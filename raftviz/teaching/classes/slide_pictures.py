@@ -138,7 +138,8 @@ def page_titles(path: Path) -> Iterator[str]:
         with _opened(path) as document:  # The lock must be free while the caller does other work.
             title = is_pdf and (outline.get(at) or _heading(document[at]))
         words = "".join(filter(str.isprintable, " ".join((title or "").split())))
-        yield words[:_TITLE_LENGTH] or path.stem + f", page {at + 1}" * (count > 1)
+        fallback = f"{path.stem}, page {at + 1}" if count > 1 else path.stem
+        yield words[:_TITLE_LENGTH] or fallback
 
 
 def _outline(document: Any) -> dict[int, str]:

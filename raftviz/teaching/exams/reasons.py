@@ -119,7 +119,7 @@ def _votes(me: Server, voter: int, response: messages.RequestVoteResponse, serve
     assert isinstance(me.role, Candidate)
     if not response.vote_granted:
         return f"{name(voter)} refuses its vote. The votes are from {_counted({*me.role.granted}, servers)}."
-    again = f"The vote of {name(voter)} was already counted. " * (voter in me.role.granted)
+    again = f"The vote of {name(voter)} was already counted. " if voter in me.role.granted else ""
     return f"{again}The votes are from {_counted({*me.role.granted, voter}, servers)}."
 
 
@@ -246,7 +246,7 @@ def _read(decision: OpenDecision, read: d.WaitingRead, servers: int) -> str:
     sender, earlier = decision.flight.source, {me.id, *read.confirmed}
     if not read.is_fresh:
         return f"The request to {name(sender)} is older than the read. This leaves {_counted(earlier, servers)}."
-    again = f"{name(sender)} counts only once. " * (sender in earlier)
+    again = f"{name(sender)} counts only once. " if sender in earlier else ""
     confirmed = f"{again}The leader counts {_counted({*earlier, sender}, servers)}"
     return (
         f"{confirmed}, and entry {read.applied} has {terms}." if decision.right else f"{confirmed}."
@@ -268,7 +268,9 @@ def _joint_consensus(decision: OpenDecision, after: Server) -> str:
     me, members, response = decision.server, decision.members, decision.flight.message
     if isinstance(response, messages.RequestVoteResponse):
         assert isinstance(me.role, Candidate)
-        votes = {*me.role.granted, *[decision.flight.source] * response.vote_granted}
+        votes = {*me.role.granted}
+        if response.vote_granted:
+            votes.add(decision.flight.source)
         return f"The votes are from {_old_and_new(votes, members)}."
     assert isinstance(response, messages.AppendEntriesResponse)
     # After the commit, the leader may have forgotten the copies on the old members.
@@ -283,7 +285,7 @@ def _joint_consensus(decision: OpenDecision, after: Server) -> str:
     if committed < me.log.last_index:
         later = range(committed + 1, me.log.last_index + 1)
         own = next(index for index in later if me.log.term_at(index) == me.current_term)
-        which = ", the first of the leader's term," * (own > later[0])
+        which = ", the first of the leader's term," if own > later[0] else ""
         sentences.append(f"Entry {own}{which} is only on {holders(own)}.")
     return " ".join(sentences)
 

@@ -370,7 +370,7 @@ class _Arrival:
             case = d.TOO_FEW_COPIES
             clause = say(
                 "{you} knew of {index:entry} {only}on {holders}, and a <majority> is {majority}",
-                only="only " * (max(matches.values()) > known),
+                only="only " if max(matches.values()) > known else "",
                 you=YOU,
                 index=known + 1,
                 holders=d.agreeing_servers(count),

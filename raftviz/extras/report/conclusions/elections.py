@@ -407,7 +407,7 @@ class ElectionFinder:
         losses = {server: self._loss(server, election) for server in servers}
         voted = set().union(*election.votes.values())
         free = len(servers) + unnamed - len(voted)
-        for server in (*servers, *[0] * bool(unnamed)):
+        for server in (*servers, 0) if unnamed else servers:
             own = election.votes.get(server, set())
             has_lost = losses.get(server) or (server in voted and server not in own)
             if not has_lost and len(own) + free >= needed:

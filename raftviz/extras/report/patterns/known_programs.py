@@ -87,5 +87,5 @@ def _gravest_message(texts: Sequence[str]) -> str:
                 message = for_display(
                     " ".join((field[1] if field else text[found.end() :]).split())
                 )
-                return message[:_LONGEST_QUOTE] + "…" * (len(message) > _LONGEST_QUOTE)
+                return f"{message[:_LONGEST_QUOTE]}…" if len(message) > _LONGEST_QUOTE else message
     return ""

@@ -35,7 +35,7 @@ class SimilarLines:
     def quoted(self) -> str:
         """The beginning of the first line in quotation marks."""
         text = for_display(" ".join(self.text.split()))
-        return f"“{text[:_LONGEST_QUOTE]}{'…' * (len(text) > _LONGEST_QUOTE)}”"
+        return f"“{text[:_LONGEST_QUOTE]}…”" if len(text) > _LONGEST_QUOTE else f"“{text}”"
 
     @property
     def words(self) -> tuple[str, ...]:

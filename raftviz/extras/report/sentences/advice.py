@@ -66,7 +66,8 @@ def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> st
     """Return words about a time before the open question, and before the first trouble with some servers."""
     if not (question and question.is_timed):
         return ""
-    account, zone = words.account, " UTC" * words.is_utc
+    account = words.account
+    zone = " UTC" if words.is_utc else ""
     troubles = [
         event
         for event in account.events

@@ -112,7 +112,7 @@ class CauseSentences:
             case "slow_disk":
                 return f"the disk of {name} was slow{when}"
             case "late_heartbeat":
-                delay = f" {length}" * bool(problem.length_us)
+                delay = f" {length}" if problem.length_us else ""
                 return f"a stall of {name}, which sent a heartbeat{delay} too late{when}"
             case "panic":
                 return f"{name} ended with an error{when}"
@@ -143,10 +143,9 @@ class CauseSentences:
         leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
         server = election.first.server
         if election.kind in ("transfer", "removal"):
-            deed = "handed over its role" if election.kind == "transfer" else "was removed"
-            return f"{leader} {deed}{' in a planned transfer' * (election.kind == 'transfer')}.", [
-                election.reason
-            ]
+            is_transfer = election.kind == "transfer"
+            deed = "handed over its role in a planned transfer" if is_transfer else "was removed"
+            return f"{leader} {deed}.", [election.reason]
         if election.term == 1 and self._is_new_cluster(election):
             return NO_LEADER_YET, []
         if election.kind == "start":

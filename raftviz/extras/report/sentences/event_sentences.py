@@ -100,7 +100,7 @@ def _event_problems(
         elif not is_usual or _is_unresolved(words, events[-1]):
             told = _problem(words, events)
             more = f" These lines are from {len(events):,} separate periods."
-            yield attrs.evolve(told, text=told.text + more * (events[0].kind in _EPISODIC))
+            yield attrs.evolve(told, text=told.text + more) if events[0].kind in _EPISODIC else told
 
 
 def _last_periods(words: Wording, events: Sequence[ServerEvent]) -> Iterator[Statement]:
@@ -226,7 +226,8 @@ def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> st
     else:
         text = f"{writers} could not reach {name}{how}{when}."
     text += _among("errors", errors) if errors and not is_only else ""
-    text += " Later, the connection worked again." * all(event.is_over for event in events)
+    if all(event.is_over for event in events):
+        text += " Later, the connection worked again."
     known = {leadership.leader for leadership in words.account.leaderships}
     if leaders := {event.first.server for event in events if event.is_from_leader} - known:
         text += f" Only leaders send such requests, so {words.names(leaders)} led then or earlier."
@@ -260,7 +261,8 @@ def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
     span = words.between(view.first, last)
     times = f"at least {counted(sum(view.attempts for view in views), 'time')}"
     text = f"{words.name(view.server)} asked for {what} {times}{span}."
-    text += " In between, it can have had a leader." * (len(views) > 1)
+    if len(views) > 1:
+        text += " In between, it can have had a leader."
     if silent := view.asked.difference({view.server}, *(view.answered for view in views)):
         text += f" raftviz found no line with a response from {words.names(silent)}."
     return Statement(text, "seen", [view.first, last], view.server)
@@ -319,7 +321,7 @@ def _joins(words: Wording, starts: Sequence[ServerEvent], event: ServerEvent) ->
 
 def _starts(words: Wording, starts: Sequence[ServerEvent]) -> Statement:
     names = listed([words.name(event.server) for event in starts])
-    text = f"{names} started{' within a few seconds' * (len(starts) > 1)}."
+    text = f"{names} started within a few seconds." if len(starts) > 1 else f"{names} started."
     return Statement(text, "seen", [event.first for event in starts], starts[0].server)
 
 

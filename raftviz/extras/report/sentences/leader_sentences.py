@@ -135,16 +135,18 @@ class LeaderSentences:
         gives_up = end and (end.server, end.time_us) == (begin.server, begin.time_us)
         if since and not (gives_up or (outage.view and outage.view.last_leader)):
             since += " or earlier"  # no line shows the loss itself
-        length = f" ({interval_text(outage.duration or Interval())})" * _is_long(outage.duration)
+        duration = outage.duration
+        length = f" ({interval_text(duration or Interval())})" if _is_long(duration) else ""
         if outage.view is None:
             text = f"At the end, the cluster has no leader. The first server has known none{since}."
-            if length and outage.duration:
-                text += f" All have known none for {interval_text(outage.duration)}."
+            if length and duration:
+                text += f" All have known none for {interval_text(duration)}."
         else:
             server = outage.view.server
             text = f"At the end, {self._name(server)} has no leader"
             text += f", and has had none{since}{length}." if since else "."
-            text += " It asked for pre-votes." * outage.view.has_pre_votes
+            if outage.view.has_pre_votes:
+                text += " It asked for pre-votes."
             if others := [view.server for view in views if view.server != server]:
                 text += f" The last lines of {words.names(others)} also show no leader."
         why, lines = self._causes.loss(outage)
@@ -242,12 +244,12 @@ class LeaderSentences:
         if duration is None:
             return f"{change.capitalize()}." if outage.next else f"{subject} had no leader."
         begin = f"{self._relation(outage)} {self._words.time_of(outage.first)},"
-        least = f" for {interval_text(Interval(duration.min_us))}" * _is_long(duration)
+        least = f" for {interval_text(Interval(duration.min_us))}" if _is_long(duration) else ""
         if duration.max_us is None:
             if view or least:
                 return f"{begin} {subject} had no leader{least}."
             return f"{begin} {change}."
-        clocks = ", if the clocks agree" * outage.assumes_clocks
+        clocks = ", if the clocks agree" if outage.assumes_clocks else ""
         if view is None:
             return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
         most = interval_text(Interval(0, duration.max_us))
@@ -336,9 +338,8 @@ class LeaderSentences:
         if not victory.is_own:
             text = f"{self._name(victory.first.server)} regarded {name} as the leader, so {name} won term {election.term}."
         else:
-            votes = f" with the votes of {self._words.names(election.voters)}" * (
-                len(election.voters) > 1
-            )
+            voters = election.voters
+            votes = f" with the votes of {self._words.names(voters)}" if len(voters) > 1 else ""
             text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {election.term}{votes}."
         return Statement(
             text, election.basis, [victory.first, *election.vote_lines], election.leader

@@ -47,7 +47,9 @@ class ReportRows:
         report = self._report
         yield from (self._row(statement, is_strong=True) for statement in report.headlines())
         is_too_long = len(report.account.log) > 0 and not len(self._branch)
-        about = [*report.summary(), *report.caveats(), *[TOO_LONG] * is_too_long]
+        about = [*report.summary(), *report.caveats()]
+        if is_too_long:
+            about.append(TOO_LONG)
         for title, rows in (
             (SUSPICIONS, [self._row(statement) for statement in report.suspicions()]),
             ("Problems", [self._row(statement) for statement in report.problems()]),

@@ -93,8 +93,9 @@ def why_not_chosen(fitting: Sequence[Arrival], question: DecisionQuestion, remed
     """Return why ``chosen_arrival`` finds nothing. ``remedy`` says how to get a missing message."""
     words, nth = message_words(question.message), question.message.nth
     if len(fitting) < nth:
+        how_often = f" {nth} times" if nth > 1 else ""
         return (
-            f"the {words} does not arrive{f' {nth} times' * (nth > 1)} within "
+            f"the {words} does not arrive{how_often} within "
             f"{duration_text(question.within_us)}; {remedy}, or change “message” or “within”"
         )
     names = ", ".join(dict.fromkeys(name for arrival in fitting for name in arrival.decisions))

@@ -67,7 +67,8 @@ class _Proofs:
         needed = requirement_of(part)
         if needed.name == "did" and self._is_exceeded(needed, part):
             activity = acts.BY_WORD[needed.arguments[0]].activity
-            return f"you may not {activity}{' so often' * bool(needed.value)} in this task"
+            how_often = " so often" if needed.value else ""
+            return f"you may not {activity}{how_often} in this task"
         if not self._keeps_data:
             return ""
         needs_leader = Requirement("any_leader") in map(requirement_of, others)

@@ -71,8 +71,9 @@ class ClauseView(QWidget):
         for slot, button in zip(self.clause.slots, self.buttons, strict=True):
             button.words = slot.wording_with(own)
             button.is_changed = button.words != slot.wording
-            button.words += tick * button.is_changed
-            originals += [slot.wording] * button.is_changed
+            if button.is_changed:
+                button.words += tick
+                originals.append(slot.wording)
         if self.is_writing:
             self.buttons[0].words, self.buttons[0].is_changed = f"this condition holds{tick}", True
             originals = [CONDITION_RULES[self._rule].raft]
@@ -89,7 +90,7 @@ class ClauseView(QWidget):
         entries: dict[str, Callable[[], None]] = {}
         entries[f"{slot.wording}\tRaft"] = partial(self._choose, slot, "")
         for option in slot.alternatives:
-            tick = "\t✓ solved" * self._is_solved((option.change,))
+            tick = "\t✓ solved" if self._is_solved((option.change,)) else ""
             entries[option.wording + tick] = partial(self._choose, slot, option.change)
         if self.field is not None:
             entries[WRITE] = self._begin_writing

@@ -91,7 +91,7 @@ class Sentence(QWidget):
         self.setAccessibleName(text)
         for button in self._buttons:
             button.setHidden(button not in self._parts)
-            button.setAccessibleName(button.words + ", changed" * button.is_changed)
+            button.setAccessibleName(button.words + (", changed" if button.is_changed else ""))
             button.setAccessibleDescription(text)
             button.update()
         self.updateGeometry()

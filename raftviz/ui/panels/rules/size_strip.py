@@ -97,7 +97,7 @@ class SizeStrip(QWidget):
         for size in sizes:
             self.buttons[size.quorums.servers].show_answer(size)
         has_dash = any(None in (size.quorums.votes, size.quorums.copies) for size in sizes)
-        self._key.setText(_KEY + " A dash means “impossible”." * has_dash)
+        self._key.setText(f"{_KEY} A dash means “impossible”." if has_dash else _KEY)
         with QSignalBlocker(self._group):
             self.buttons[selected or 0].setChecked(True)
         self.setVisible(bool(sizes))

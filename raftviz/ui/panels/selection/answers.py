@@ -173,7 +173,9 @@ class Answers(QWidget):
         for number, fate in enumerate(self.found.fates if self.found and word != "no" else ()):
             if (fate.index, fate.entry[-1]) == (entry.index, entry.term):
                 self._fate, word = number, _LOSS_WORDS[fate.lost.is_possible]
-                caveat = "These logs cannot occur. Suppose that they could. " * fate.is_imagined
+                caveat = (
+                    "These logs cannot occur. Suppose that they could. " if fate.is_imagined else ""
+                )
                 self.reasons.show_plain(f"{caveat}{fate_text(fate)}")
                 can_play = not session.obstacle(Whiteboard)
                 self.loss.setVisible(can_play and bool(fate.lost.is_possible))

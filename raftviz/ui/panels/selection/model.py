@@ -449,9 +449,9 @@ def log_words(host: Host) -> Text:
             last=log.last_index,
             last_term=log.last_term,
         )
-    last = (
-        f" last index {log.last_index:,}," if log.snapshot_index else " last" * (log.last_index > 1)
-    )
+    last = " last" if log.last_index > 1 else ""
+    if log.snapshot_index:
+        last = f" last index {log.last_index:,},"
     return say(
         "{log_size}[,{last} <term> {last_term}]",
         log_size=log_size(log),

@@ -135,7 +135,9 @@ class PositionEditor(QWidget):
         is_own = before.spoilers.of_lesson is None and not before.history.is_bug_hunt
         keeps_rules = is_own and before.is_on_whiteboard and before.moment.named_variants
         session = position_session(position, before.moment.network.variants if keeps_rules else ())
-        earlier = self._series if before in self._series else (before,) * before.is_on_whiteboard
+        earlier = self._series
+        if before not in earlier:
+            earlier = (before,) if before.is_on_whiteboard else ()
         self._typed[session] = session.count, position
         show = partial(self._show, (*earlier, session))
         self._context.get(DocumentController).keep_before(show, tells=not earlier)

@@ -99,7 +99,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
         has_images = any(page.image for page in pages)
         if has_images or any(page.sides or page.result for page in pages):
             # The plan can have the name of the teacher's own PDF file.
-            name = f"{file_name_for(title)}{'-with-raftviz' * has_images}.pdf"
+            name = file_name_for(title) + ("-with-raftviz.pdf" if has_images else ".pdf")
             dialog = context.ask_for_new_file("Export PDF pages", ";;".join(_KINDS), name, save)
         else:
             context.session.show_status("Only a slide with a cluster has stops to export.")

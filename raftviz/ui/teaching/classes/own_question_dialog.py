@@ -63,7 +63,8 @@ class OwnQuestionDialog(ScrollingDialog):
         is_marked = any(mark.isChecked() for mark in self.form.marks)
         for at, (label, field) in enumerate(zip(self._labels, self.misconceptions, strict=True)):
             text = self.form.answers[at].text().strip()
-            name = f"Misconception behind “{text[:50]}{'…' * (len(text) > 50)}”"
+            quote = f"{text[:50]}…" if len(text) > 50 else text
+            name = f"Misconception behind “{quote}”"
             label.setText(literal(name))
             field.setAccessibleName(name)
             for widget in (label, field):

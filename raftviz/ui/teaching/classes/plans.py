@@ -298,6 +298,7 @@ def _free_paths(folder: Path, title: str) -> Iterator[Path]:
     from raftviz.teaching.classes.class_plan import ENDING
 
     for number in count(1):
-        path = folder / f"{file_name_for(title)}{f'-{number}' * (number > 1)}{ENDING}"
+        suffix = f"-{number}" if number > 1 else ""
+        path = folder / f"{file_name_for(title)}{suffix}{ENDING}"
         if not path_exists(str(path)):
             yield path

@@ -180,7 +180,8 @@ def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
     if not prepared.has_cluster or prepared.picture == "figure":
-        sides = (PictureSide(cursor.moment, (), "", is_violation=False),) * prepared.has_cluster
+        side = PictureSide(cursor.moment, (), "", is_violation=False)
+        sides = (side,) if prepared.has_cluster else ()
         return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
     picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
     picture.show_moment(cursor.moment, resting_point(cursor), cursor.violations)

@@ -33,7 +33,7 @@ class _Change(NamedTuple):
         )
         if len(before) != len(after):
             verb = "Add" if len(after) > len(before) else "Remove"
-            return f"{verb} slide{'s' * (abs(len(after) - len(before)) > 1)}"
+            return f"{verb} slides" if abs(len(after) - len(before)) > 1 else f"{verb} slide"
         if before == after:
             return "Rename class"
         return "Move slide" if sorted(before) == sorted(after) else "Edit slide"

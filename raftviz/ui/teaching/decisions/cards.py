@@ -143,7 +143,7 @@ class VerdictCard(QWidget):
         super().__init__()
         is_right = decision.is_right(answer)
         self.title = verdict_label(words.verdict_line(decision, answer), is_right=is_right)
-        same = " Your answer has the same effect." * (is_right and answer != decision.right)
+        same = " Your answer has the same effect." if is_right and answer != decision.right else ""
         reason = f"{words.verdict_text(decision)}{same}" if explains else ""
         self.reason = text_label(reason, scale=EXPLANATION_SCALE)
         notes = [text_label(note, tone="accent", scale=READING_SCALE)] if note else []

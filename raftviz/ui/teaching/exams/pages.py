@@ -78,8 +78,9 @@ class ExamSheet:
         parts = [part for question in self.exam.questions for part in question.parts[self.group]]
         givens = [part.given for part in parts if isinstance(part, ExamPart)]
         has_puzzles = len(givens) < len(parts)
-        shown = ["one server and what it handles next"] * bool(givens)
-        shown += ["the logs of all servers"] * has_puzzles
+        shown = ["one server and what it handles next"] if givens else []
+        if has_puzzles:
+            shown.append("the logs of all servers")
         extensions = "without extensions"
         if self.exam.has_extensions:
             extensions = "and the extension that a question names"
@@ -89,7 +90,8 @@ class ExamSheet:
         if any(given.decision == SAVE for given in givens):
             rules += " The term, vote and log shown are already on the server's disk."
         has_tiles = has_puzzles or any(given.log is not None for given in givens)
-        return [_TASK.format(shown=", or ".join(shown)), _POINTS, rules, *[_TILES] * has_tiles]
+        paragraphs = [_TASK.format(shown=", or ".join(shown)), _POINTS, rules]
+        return [*paragraphs, _TILES] if has_tiles else paragraphs
 
     def question_boxes(self, page: int) -> dict[int, QRectF]:
         """Return the area of each question on a page, by its index."""

@@ -21,10 +21,10 @@ def paint_part(
     """Paint a part. The key has the answer where the sheet has lines to write on."""
     paper.text(QRectF(box.left(), box.top(), _INDENT, _TEXT_LINE), f"({letter})", bold=True)
     if isinstance(part, PuzzlePart):
-        rows = {
-            RowHead(standard_name(server), "crashed" * (server in part.down)): Log.of_terms(*terms)
-            for server, terms in enumerate(part.logs, 1)
-        }
+        rows = {}
+        for server, terms in enumerate(part.logs, 1):
+            head = RowHead(standard_name(server), "crashed" if server in part.down else "")
+            rows[head] = Log.of_terms(*terms)
         paper.pieces(box.left() + _INDENT, box.top(), printed_rows(rows))
         box = box.adjusted(_INDENT + _LOGS + _GAP, 0, 0, 0)
         top = _paint_puzzle_answer(paper, box, part, is_key=is_key)

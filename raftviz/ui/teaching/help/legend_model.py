@@ -249,7 +249,8 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         yield f"status:{face.status.value}"
         if face.status is not Status.CRASHED:
             yield f"role:{face.role}"
-        yield from ["broken"] * face.is_broken
+        if face.is_broken:
+            yield "broken"
     yield from (kind_of(sign.way.look) for sign in picture.messages)
     yield from ("outdated" for sign in picture.tokens if sign.face.tag)
     yield from ("tally" for _ in picture.tallies)

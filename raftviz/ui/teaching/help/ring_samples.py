@@ -102,7 +102,7 @@ def _message(
     lanes = (LaneSign(_LANE, face, _TOKEN),)
     if face.is_dot:
         return _cluster(dots=Dots([way], [_X], [_Y]), lanes=lanes)
-    return _cluster(tokens=(way.sign(0),), lanes=lanes * has_lane)
+    return _cluster(tokens=(way.sign(0),), lanes=lanes if has_lane else ())
 
 
 def _client(client: ClientState) -> ClusterPicture:

@@ -240,7 +240,9 @@ def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell,
     text = "" if points is None else f"{points:g}"
     if not (text or row.file):
         text = "not graded" if row.has_refused_upload else "no file"
-    notes = ["late"] * row.is_late + ([] if before in (None, points) else [f"was {before:g}"])
+    notes = ["late"] if row.is_late else []
+    if before not in (None, points):
+        notes.append(f"was {before:g}")
     text += f" ({', '.join(notes)})" if notes else ""
     total = _Item(text.strip(), -1 if points is None else points)
     return (

@@ -119,7 +119,9 @@ class HomeworkPageExport:
         for solved in _without_slider_tasks(walk(run, variant.steps)):
             step, part = run.current.step, attrs.evolve(solved, result=result_position(solved))
             if panels is None:
-                ids = [*panels_below_stage(step), *["timeline"] * mentions_timeline(step)]
+                ids = [*panels_below_stage(step)]
+                if mentions_timeline(step):
+                    ids.append("timeline")
                 panels = PagePanels(self._pictures.charts, run.session, ids)
             parts.append(_words(run, part, before) | self._stage(run, part, panels))
             before = None if part.is_last else part

@@ -122,8 +122,11 @@ class MessageTracks:
         key = look.lane, face.color, face.is_dot
         if (route := self._known.get(key)) is None:
             route = self._known[key] = self._routes.number(self._route(look, plan))
-        self._kinds |= {kind_of(look), "lane", *["outdated"] * bool(face.tag)}
-        row = route, self._symbol(face, look), *(face.half_w, face.half_h) * look.has_nose
+        self._kinds |= {kind_of(look), "lane"}
+        if face.tag:
+            self._kinds.add("outdated")
+        half_size = (face.half_w, face.half_h) if look.has_nose else ()
+        row = route, self._symbol(face, look), *half_size
         number = self._known[look] = self._looks.number(row) + 1
         return number
 

@@ -291,7 +291,9 @@ class StoryStrip(Dialog):
             raise SlideError(f"your lessons folder cannot be written: {reason}") from error
         path = yield from saving_lesson(draft, folder)
         self._saved, self._lesson_name = draft, path.stem
-        self._news = f"The lesson was saved in {path}. {NO_POINTS * (draft.asked is None)}".strip()
+        self._news = f"The lesson was saved in {path}."
+        if draft.asked is None:
+            self._news += f" {NO_POINTS}"
         self._context.get(LessonController).changed.emit()
         return draft
 

@@ -124,13 +124,16 @@ class StopCard(QFrame):
             self.sentence.show_text(stop.sentence)
         self.name = stop.name
         self.is_outcome = isinstance(draft.question, DecisionQuestion) and draft.asked == at - 1
-        marks = (
-            ["vote"] * self.is_vote + ["answer"] * self.is_outcome + ["left out"] * (not is_kept)
-        )
-        marks += ["other branch"] * (draft.can_ask and not draft.is_on_first_branch(at))
+        applies = {
+            "vote": self.is_vote,
+            "answer": self.is_outcome,
+            "left out": not is_kept,
+            "other branch": draft.can_ask and not draft.is_on_first_branch(at),
+        }
+        marks = [mark for mark in applies if applies[mark]]
         self.heading.setText(" · ".join((str(at + 1), *marks)))
         self.setAccessibleName(", ".join((f"Step {at + 1} of {len(draft.steps)}", *marks)))
-        when = ", which the class reads before the vote" * self.is_vote
+        when = ", which the class reads before the vote" if self.is_vote else ""
         self.sentence.setAccessibleName(f"Sentence of step {at + 1}{when}")
         self.picture.show_picture(self.picture.picture, is_pale=not is_kept)
         self.ask.setEnabled(draft.can_ask)

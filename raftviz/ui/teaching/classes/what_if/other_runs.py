@@ -46,7 +46,8 @@ def other_size(context: AppContext, show: SlideShow) -> WhatIfOffer:
     """Offer clusters of one to nine servers."""
     sizes = [
         WhatIfOffer(
-            f"{word} server{'s' * (servers > 1)}", partial(_show_cluster, context, show, servers)
+            f"{word} servers" if servers > 1 else f"{word} server",
+            partial(_show_cluster, context, show, servers),
         )
         for servers, word in enumerate(SIZES, 1)
     ]
