@@ -24,6 +24,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, PAUSED
+from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.raft.server import Leader
 
 _WORDS: dict[type[acts.ServerAction], tuple[str, str, str]] = {
@@ -156,8 +157,11 @@ def timer_offer(moment: Moment, server: int) -> Offer:
         names = "timeout", "Heartbeat", f"Send the heartbeats of {moment.naming.name(server)}"
         is_known = "heartbeats" in secrecy.details and not secrecy.hides_terms
         return offer_of(moment, names, acts.Timeout(server), has_button=is_known)
-    has_vote = moment.history.cluster.configuration_of(host.server).has_vote(server)
-    return server_offer(moment, acts.Timeout, server, has_button=has_roles and has_vote)
+    configuration = moment.history.cluster.configuration_of(host.server)
+    may_start = configuration.has_vote(server) or (
+        known_cluster(moment, server).rules.may_start_election(host.server, configuration)
+    )
+    return server_offer(moment, acts.Timeout, server, has_button=has_roles and may_start)
 
 
 def _messages(moment: Moment, address: int) -> Offer:
