@@ -18,7 +18,7 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.context_menu import show_all_actions
 from raftviz.ui.shell.palette.contents import with_offers
-from raftviz.ui.stage.logs.moves.offers import BoardCommand
+from raftviz.ui.stage.model.cards.offers import BoardCommand
 from tests.core.sim.whiteboards import WRITTEN, board
 from tests.ui.teaching.lessons.student import Student
 

@@ -39,9 +39,8 @@ from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.marks import answer_marks, box_of, differing, user_marks
-from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
 from raftviz.ui.stage.logs.moves.input import RowsInput
-from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
+from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
 from raftviz.ui.stage.logs.outline import CardsOutline
 from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
@@ -52,6 +51,7 @@ from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.figures import with_all_servers
+from raftviz.ui.stage.model.cards.moves import CardMoves
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 
@@ -87,7 +87,7 @@ class LogsView(PaintedArea):
         """Returns whether the button “Skip” stays although the moves are hidden."""
         self.adds_servers = False
         """Whether “Add a server” stands below the rows, except in a lesson."""
-        self._offers = MoveOffers
+        self._is_editing = False
         self._uses_keys = False  # Lessons give the focus to the whiteboard without any input.
         self._solved: tuple[PositionAnswers, Moment] | None = None
         self._style = Style.of(self._theme, self.font())
@@ -151,7 +151,7 @@ class LogsView(PaintedArea):
 
     def set_editing(self, *, editing: bool) -> None:
         """Set whether clicks on a whiteboard edit its position, instead of making moves."""
-        self._offers = EditOffers if editing else MoveOffers
+        self._is_editing = editing
         self._fit()
 
     def set_solved(self, answers: PositionAnswers | None, moment: Moment | None = None) -> None:
@@ -315,7 +315,7 @@ class LogsView(PaintedArea):
             room = lesson_room(room)
         if self._slide_zoom is not None:
             return slide_room(room._replace(size=round(room.size * self._slide_zoom)))
-        if not (state and state.is_whiteboard and has_buttons and self._offers is MoveOffers):
+        if not (state and state.is_whiteboard and has_buttons and not self._is_editing):
             return room
         if not self.is_in_lesson:
             return room._replace(mishaps_link=mishaps_link(room))
@@ -361,14 +361,15 @@ class LogsView(PaintedArea):
         return layout.grid_for(table, room, self._reach, scroll, self._asked)
 
     def _offer_moves(self, table: LogsTable) -> None:
-        grid, self.moves.offers = self.grid, None
+        grid, self.moves.model, self.moves.offers = self.grid, None, None
         state = self._frame.state if self._frame and grid.room.has_menus else None
         staging = state.moment.staging if state and not self._only_answers else None
         is_free = staging and (not staging.hides_moves or self.offers_skip())
         if state and is_free:
-            adds = (self.adds_servers and not self.is_in_lesson) or self._offers is EditOffers
-            kind = self._offers if state.is_whiteboard else MoveOffers
-            self.moves.offers = kind(state, table, grid, self._selected, adds_servers=adds)
+            adds = (self.adds_servers and not self.is_in_lesson) or self._is_editing
+            model = CardMoves(state, table, self._selected, is_editing=self._is_editing)
+            offers = model.offers(visible_cards(table, grid), adds_servers=adds)
+            self.moves.model, self.moves.offers = model, MoveOffers(offers, table, grid)
 
     def _scrolled(self, value: int) -> None:
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""

@@ -7,26 +7,16 @@ from math import inf
 from PySide6.QtCore import QObject, QRect, Qt
 
 from raftviz.core.offers.clients import repetitions
-from raftviz.core.session.moves import rests
-from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.stage.model.stuck_clients import stuck_clients
 from raftviz.ui.stage.offer_menu import offer_menu
 from raftviz.ui.stage.ring.display import RingDisplay
 
 _GAP, _SPACING = 7, 3
 _ROWS = 3
 """If something is in the way, such as the name of a side, a button tries this number of rows."""
-
-
-def _stuck_clients(moment: Moment) -> set[Address]:
-    """Return the clients that need the user. On the whiteboard, all clients do so between two moves."""
-    clients = moment.state.clients
-    if moment.network.is_whiteboard:
-        return {*clients} if rests(moment) else set()
-    operations = ((address, client.operation) for address, client in clients.items())
-    return {address for address, sent in operations if sent and sent.waits}
 
 
 class AskButtons(QObject):
@@ -49,9 +39,7 @@ class AskButtons(QObject):
     def _places(self) -> Iterator[tuple[Address, QRect]]:
         """Yield the places that cover nothing. *Selection* also has the buttons without room."""
         canvas, moment = self._canvas, self._canvas.moment
-        if moment is None or moment.staging.hides_moves:
-            return
-        if not (clients := _stuck_clients(moment)):
+        if moment is None or not (clients := stuck_clients(moment)):
             return
         if canvas.only_answers or not self._can_ask() or (picture := canvas.picture) is None:
             return

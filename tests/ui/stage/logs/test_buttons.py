@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.server import Candidate
-from raftviz.ui.stage.logs.moves.offers import BoardCommand
+from raftviz.ui.stage.model.cards.offers import BoardCommand
 from tests.ui.stage.logs.tables import starting_with
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
 from tests.ui.user import open_window, quiet_session

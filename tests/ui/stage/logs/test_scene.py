@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
+from raftviz.ui.stage.logs.moves.offers import with_buttons
 from raftviz.ui.stage.logs.pieces import BracketLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
@@ -32,6 +32,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
+from tests.ui.stage.logs.placed_offers import placed_offers
 from tests.ui.stage.logs.tables import (
     ROOM,
     moments,
@@ -77,7 +78,7 @@ def labels_of(shown):
 
 def check_picture(moment, table, room):
     grid = grid_for(table, room)
-    offers = MoveOffers(stage_state(moment), table, grid, 0, adds_servers=True)
+    offers = placed_offers(stage_state(moment), table, grid)
     buttons = [*offers.pieces(None, 0)] if room.has_buttons else []
     shown = [*with_buttons(logs_pieces(table, grid), buttons)]
     labels = labels_of(shown)

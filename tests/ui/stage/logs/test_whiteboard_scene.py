@@ -22,17 +22,19 @@ from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.panels.history.rows import move_rows
 from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffers, with_buttons
+from raftviz.ui.stage.logs.moves.offers import with_buttons
 from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
 from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
+from raftviz.ui.stage.model.cards.offers import BoardCommand
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
+from tests.ui.stage.logs.placed_offers import placed_offers
 
 ROOM = LogsRoom(600, 540, has_buttons=True)
 
@@ -40,13 +42,13 @@ ROOM = LogsRoom(600, 540, has_buttons=True)
 def offers_of(session, room=ROOM):
     state = stage_state(session.moment)
     table = logs_table(state, NO_SUBJECT)
-    return MoveOffers(state, table, grid_for(table, room), 0, adds_servers=True)
+    return placed_offers(state, table, grid_for(table, room))
 
 
 def with_answers(session, selected=0):
     answers = result_of(answers_at(session.moment))
     offers = offers_of(session)
-    return with_candidacies(offers.state, offers.table, answers, selected)
+    return with_candidacies(stage_state(session.moment), offers.table, answers, selected)
 
 
 def test_each_row_has_the_commit_index_of_its_server():
@@ -394,8 +396,9 @@ def test_a_row_says_that_the_next_term_of_its_server_is_taken():
 
 @pytest.mark.parametrize("row", [0, 1])
 def test_the_tooltip_of_each_copy_says_once_why_it_is_not_committed(row):
-    offers = offers_of(board(f"{WRITTEN}; copy S1 -> S2"))
-    words = str(cell_words(offers.state, offers.table, offers.table.rows[row], 1))
+    session = board(f"{WRITTEN}; copy S1 -> S2")
+    offers = offers_of(session)
+    words = str(cell_words(stage_state(session.moment), offers.table, offers.table.rows[row], 1))
     assert words.count("S1 knows of 2 copies of entry 1, and needs 3.") == 1
 
 
@@ -430,7 +433,7 @@ def test_the_plus_does_not_cover_a_missing_entry():
     session = board(f'variant-on "commits: copies >= 1"; {moves}', "3")
     state = stage_state(session.moment, session.checker.violations)
     table = logs_table(state, NO_SUBJECT)
-    offers = MoveOffers(state, table, grid_for(table, ROOM), 0, adds_servers=True)
+    offers = placed_offers(state, table, grid_for(table, ROOM))
     pieces = with_buttons(logs_pieces(table, offers.grid), [*offers.pieces(None, 0)])
     (gap,) = (piece.box for piece in pieces if getattr(piece.look, "kind", "") == "conflict")
     (plus,) = (offer.box for offer in offers.all if offer.key == (2, "write"))

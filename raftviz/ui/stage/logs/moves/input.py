@@ -19,7 +19,6 @@ from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.mishaps import mishap_offers
-from raftviz.core.offers.moves import move_words
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.qt.accessibility import Thing, say_selected
@@ -28,8 +27,10 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.key_field import KeyField
 from raftviz.ui.base.widgets.painted_area import PaintedArea
-from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffer, MoveOffers
+from raftviz.ui.stage.logs.moves.offers import MoveOffer, MoveOffers
 from raftviz.ui.stage.logs.pieces import Piece
+from raftviz.ui.stage.model.cards.moves import CardMoves
+from raftviz.ui.stage.model.cards.offers import BoardCommand
 from raftviz.ui.stage.offer_menu import offer_menu
 
 _Key = Qt.Key
@@ -57,6 +58,8 @@ class RowsInput(QObject):
         super().__init__(view)
         self._view, self._repaint = view, repaint
         self.offers: MoveOffers | None = None
+        self.model: CardMoves | None = None
+        """The model that has found the ``offers``."""
         self._focused: tuple[int, str] | None = None
         """The key of the offer that the keyboard has chosen."""
         self._mouse: QPointF | None = None
@@ -90,29 +93,23 @@ class RowsInput(QObject):
 
     def pieces(self) -> list[Piece]:
         """Return the buttons and slots, and what the move under the pointer would send."""
-        offers, mouse = self.offers, self._mouse
-        if offers is None:
+        offers, model, mouse = self.offers, self.model, self._mouse
+        if offers is None or model is None:
             return []
         if self._dragged and mouse is not None and self._tile_at(self._pressed) == self._dragged:
             (leader, index), server = self._dragged, self._server_at(mouse)
-            move = offers.copy(leader, server, index) if server else None
-            box = Box.around(
-                mouse.x(), mouse.y(), 1.8 * offers.grid.shape.size, offers.grid.shape.high / 2
-            )
-            landing = offers.preview(move) if move else ()
-            return [*offers.pieces(None, 0), *landing, Piece(offers.tile(leader, index), box)]
-        pointed = self._focused_offer or self.offer_at(mouse)
-        return [*offers.pieces(pointed, pointed.server if pointed else self._server_at(mouse))]
+            preview = model.preview(model.copy(leader, server, index) if server else None)
+            if entry := model.draggable_entry(leader, index):
+                tile = offers.dragged_tile(entry, mouse.x(), mouse.y())
+                return [*offers.pieces(None, 0, preview), tile]
+        if pointed := self._focused_offer or self.offer_at(mouse):
+            return [*offers.pieces(pointed, pointed.server, model.preview(pointed.move))]
+        return [*offers.pieces(None, self._server_at(mouse))]
 
     def words(self, offer: MoveOffer) -> str:
         """Return what an offer does."""
-        assert self.offers is not None
-        moment = self.offers.state.moment
-        if isinstance(offer.move, BoardCommand):
-            return offer.move.value.format(server=moment.naming.name(offer.server))
-        if isinstance(offer.move, PositionEdit):
-            return offer.move.title
-        return move_words(offer.move, moment)
+        assert self.model is not None
+        return self.model.title(offer.server, offer.move)
 
     def tooltip(self, offer: MoveOffer) -> str:
         """Return what an offer does, and how to let it go wrong."""
@@ -146,10 +143,10 @@ class RowsInput(QObject):
             self.command_wanted.emit("add-server")
         elif offer.move is BoardCommand.CHANGE_MEMBERS:
             self.command_wanted.emit("change-members")
-        elif offer.move is BoardCommand.WRITE and self.offers:
-            self.move_wanted.emit(write_offer(self.offers.state.moment, offer.server).action)
-        elif offer.move is BoardCommand.MENU and self.offers:
-            listed = offers_for(self.offers.state.moment, PickedServer(offer.server))
+        elif offer.move is BoardCommand.WRITE and self.model:
+            self.move_wanted.emit(write_offer(self.model.state.moment, offer.server).action)
+        elif offer.move is BoardCommand.MENU and self.model:
+            listed = offers_for(self.model.state.moment, PickedServer(offer.server))
             self._open_below(offer, offer_menu(listed, self.offer_taken.emit, self._view))
         elif offer.move is BoardCommand.MISHAPS and self.offers:
             self._offer_mishaps(offer, [other.move for other in self.offers.all])
@@ -161,8 +158,8 @@ class RowsInput(QObject):
             self._ask_term(offer.move, offer.box)
 
     def _offer_mishaps(self, offer: MoveOffer, moves: list[object]) -> None:
-        assert self.offers is not None
-        moment = self.offers.state.moment
+        assert self.model is not None
+        moment = self.model.state.moment
         menu = offer_menu(mishap_offers(moment, moves), self.offer_taken.emit, self._view)
         if menu.isEmpty():
             menu.addAction(_NO_MISHAP).setEnabled(False)
@@ -254,13 +251,11 @@ class RowsInput(QObject):
         # Until the mouse moves again, no preview of the next move covers the result of this one.
         self._dragged = self._pressed = self._mouse = None
         self._repaint()
-        if dragged and self.offers:
+        if dragged and self.model:
             (sender, index), server = dragged, self._server_at(at)
             if server not in (0, sender):
                 # If the move is impossible, the session says why.
-                move = self.offers.copy(sender, server, index) or acts.Copy(
-                    sender, (server,), index
-                )
+                move = self.model.copy(sender, server, index) or acts.Copy(sender, (server,), index)
                 self.move_wanted.emit(move)
         elif offer is not None and offer == self.offer_at(pressed):
             self._take(offer)
@@ -268,16 +263,10 @@ class RowsInput(QObject):
     def _tile_at(self, at: QPointF | None) -> tuple[int, int] | None:
         """Return the server and the index of the tile that can be dragged at a position."""
         server = self._server_at(at)
-        if type(self.offers) is not MoveOffers or at is None or not server:
-            return None
-        if (
-            self.offers.state.moment.permissions.obstacle(acts.Copy.word)
-            or not self.offers.state.is_whiteboard
-        ):
+        if self.offers is None or self.model is None or at is None or not server:
             return None
         index = self.offers.grid.index_at(at.x())
-        log = self.offers.state.cluster.hosts[server].server.log
-        return (server, index) if log.snapshot_index < index <= log.last_index else None
+        return (server, index) if self.model.draggable_entry(server, index) else None
 
     def _handle_key(self, offers: MoveOffers, event: QKeyEvent) -> bool:
         """Go to another offer with Tab, to another row with Up and Down, and make the move with Enter."""
@@ -295,7 +284,8 @@ class RowsInput(QObject):
         }
         if event.type() != QEvent.Type.KeyPress or key not in steps:
             return False
-        if not (focused or offers.state.is_whiteboard or key in (_Key.Key_Tab, _Key.Key_Backtab)):
+        is_whiteboard = self.model and self.model.state.is_whiteboard
+        if not (focused or is_whiteboard or key in (_Key.Key_Tab, _Key.Key_Backtab)):
             return False  # With the clock, the arrows select servers.
         ordered = offers.all[:: steps[key]]
         following = ordered[ordered.index(focused) + 1 :] if focused else ordered

@@ -1,0 +1,221 @@
+"""Which moves the cards offer at a moment, and what each move would do."""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from raftviz.core.analysis.position import MOST_SERVERS
+from raftviz.core.analysis.position_edits import PositionEdit, PositionPart
+from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
+from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.offers import moves
+from raftviz.core.offers.clients import write_offer
+from raftviz.core.offers.listing import offers_for, server_offer, timer_offer
+from raftviz.core.offers.offer import Offer
+from raftviz.core.session.moves import rests
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.possible_moves import missing_indexes
+from raftviz.core.sim.whiteboard import has_held_write
+from raftviz.raft.log import Entry
+from raftviz.raft.server import Candidate, Follower
+from raftviz.ui.stage.model.cards.edits import edit_offers
+from raftviz.ui.stage.model.cards.offers import PLUS, BoardCommand, CardOffer, Offered, VisibleCards
+from raftviz.ui.stage.model.cards.table import LogsTable, election_of, leaders_of
+from raftviz.ui.stage.model.state import StageState
+
+_FIRST_OFFERS = 2
+"""This number of a server's offers have a button. The next button opens the menu."""
+
+_WORDS = {
+    BoardCommand.WRITE: acts.Request.word,
+    BoardCommand.ADD_SERVER: acts.CreateServer.word,
+    BoardCommand.CHANGE_MEMBERS: acts.ChangeMembers.word,
+}
+
+
+class CardMoves:
+    """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest."""
+
+    def __init__(
+        self, state: StageState, table: LogsTable, selected: int = 0, *, is_editing: bool = False
+    ) -> None:
+        self.state, self._table, self._selected = state, table, selected
+        self._cluster, self._is_whiteboard = state.cluster, state.is_whiteboard
+        self._is_editing = is_editing and self._is_whiteboard
+        leaders = [host.id for host in leaders_of(state.cluster.hosts)]
+        self._leaders = sorted(leaders, key=lambda leader: leader != selected)
+        self._rests = not self._is_whiteboard or rests(state.moment)
+        self._election = self._acting_election()
+
+    def _acting_election(self) -> ShownElection | None:
+        if not self._is_whiteboard or self._selected in self._leaders:
+            return None
+        host = self._cluster.hosts.get(self._selected)
+        if host and host.is_up and isinstance(host.server.role, Candidate):
+            return election_at(self.state.moment, host.id, host.server.current_term)
+        return election_of(self.state, NO_SUBJECT)
+
+    def offers(self, visible: VisibleCards, *, adds_servers: bool) -> list[CardOffer]:
+        """Return the permitted offers, in the order in which the Tab key visits them."""
+        moment = self.state.moment
+        offers: list[CardOffer] = []
+        if visible.servers and not moment.staging.hides_moves:
+            for server in visible.servers:
+                if self._is_editing:
+                    offers += edit_offers(self.state, server, visible.indexes)
+                else:
+                    offers += self._of_card(server, visible)
+            if adds_servers:
+                offers += self._links()
+            if self._is_whiteboard:
+                offers.append(CardOffer(0, "mishaps", BoardCommand.MISHAPS))
+        if not self._rests:
+            offers.append(CardOffer(0, "skip", BoardCommand.SKIP, ("Skip",)))
+        if forbidden := moment.permissions.forbidden:
+            return [offer for offer in offers if _word_of(offer.move) not in forbidden]
+        return offers
+
+    def _links(self) -> Iterator[CardOffer]:
+        addition, change = BoardCommand.ADD_SERVER, BoardCommand.CHANGE_MEMBERS
+        words = (f"+ {addition.value}",)
+        if not self._is_editing:
+            yield CardOffer(0, "add", addition, words)
+            yield CardOffer(0, "members", change, (change.value,), 1)
+        elif len(self._table.rows) < MOST_SERVERS:
+            yield CardOffer(0, "add", PositionEdit(PositionPart.ADDED), words)
+
+    def _of_card(self, server: int, visible: VisibleCards) -> Iterator[CardOffer]:
+        moment, new = self.state.moment, self._next_index(server)
+        if visible.has_buttons:
+            first = islice(offers_for(moment, PickedServer(server)), _FIRST_OFFERS)
+            for number, offer in enumerate(first):
+                if offer.has_button and not offer.obstacle:
+                    yield CardOffer(server, "button", offer.action, (offer.label,), number)
+        if not self._is_whiteboard:
+            # With the clock, logs are long, and it takes too long to find a new command at each event.
+            if new in visible.indexes and server not in moment.secrecy.unmarked_servers:
+                yield CardOffer(server, "write", BoardCommand.WRITE, PLUS, new)
+            return
+        yield CardOffer(server, "button", BoardCommand.MENU, ("…",), _FIRST_OFFERS)
+        leader = self._leader_of(server)
+        yield from self._first_arrivals(server, leader, visible)
+        election, role = self._election, self._cluster.hosts[server].server.role
+        # A click on a rival selects it, so that it acts.
+        if election and server in election.unasked and isinstance(role, Follower):
+            yield CardOffer(server, "server", acts.ReachVoters(election.candidate, (server,)))
+        if new in visible.indexes:
+            yield CardOffer(server, "write", write_offer(moment, server).action, PLUS, new)
+        if leader:
+            yield from self._slots(server, leader, visible.indexes, new)
+
+    def _first_arrivals(
+        self, server: int, leader: int, visible: VisibleCards
+    ) -> Iterator[CardOffer]:
+        """Yield the first waiting message, and the first other move that arrives. The menu has all."""
+        if held := next(moves.held_deliveries(self.state.moment, server), None):
+            yield CardOffer(server, "waiting", held.action, (held.label,))
+        for offer, is_quiet in self._arrivals(server, leader, visible):
+            if not offer.obstacle:
+                words, beside = (offer.label,), held.label if held else ""
+                yield CardOffer(server, "note", offer.action, words, 0, is_quiet, beside)
+                return
+
+    def _arrivals(
+        self, server: int, leader: int, visible: VisibleCards
+    ) -> Iterator[tuple[Offer, bool]]:
+        """Yield what can arrive at a server, and whether its button is quiet."""
+        moment = self.state.moment
+        if has_held_write(self._cluster.hosts[server]):
+            yield server_offer(moment, acts.FinishWrite, server), False
+        yield from ((offer, False) for offer in self._votes(server))
+        if leader:
+            is_needed = self._rests and self._has_no_slot(leader, server)
+            yield moves.copy_offer(moment, leader, server), not is_needed
+        if not visible.has_buttons and server in self._leaders:
+            yield timer_offer(moment, server), False
+
+    def _votes(self, server: int) -> Iterator[Offer]:
+        moment, election = self.state.moment, self._election
+        if election is None:
+            return
+        candidate, unasked = election.candidate, moves.unasked_voters(moment, election)
+        if server == candidate and election.prospect is Prospect.NEXT_TERM:
+            yield moves.move_offer(moment, "timeout", "Try the next term", acts.Elect(server))
+        if unasked and (election.prospect is Prospect.OPEN or candidate == self._selected):
+            if server == candidate:
+                yield moves.all_votes_offer(moment, candidate)
+            elif server in unasked:
+                yield moves.vote_offer(moment, candidate, server)
+
+    def _has_no_slot(self, leader: int, server: int) -> bool:
+        """Return whether a copy brings something for which the row has no free slot."""
+        missing = missing_indexes(self._cluster, leader, server)
+        replaces = (
+            bool(missing) and missing[-1] <= self._cluster.hosts[server].server.log.last_index
+        )
+        return replaces or moves.lacks_snapshot(self._cluster, leader, server)
+
+    def _leader_of(self, server: int) -> int:
+        """Return the leader whose entries a click in the row of a server copies, or 0."""
+        if server in self._leaders[:1]:
+            return 0
+        able = (leader for leader in self._leaders if self.copy(leader, server, 0))
+        return next(able, 0)
+
+    def copy(self, leader: int, server: int, index: int) -> acts.Copy | None:
+        """Return the move that copies up to an index, or all entries for 0. Return None if it is impossible."""
+        move = moves.copy_up_to(self._cluster, leader, server, index)
+        return None if move.why_not(self._cluster) else move
+
+    def _next_index(self, server: int) -> int:
+        """Return the index of the next entry of a leader or of the only shown server, or else 0."""
+        host = self._cluster.hosts[server]
+        is_alone = host.is_up and "other_servers" not in self.state.details
+        return host.server.log.last_index + 1 if server in self._leaders or is_alone else 0
+
+    def _slots(
+        self, server: int, leader: int, indexes: Sequence[int], new: int
+    ) -> Iterator[CardOffer]:
+        """Yield the copies up to each missing entry, except at the index of the server's own ``new`` entry."""
+        end = self._cluster.hosts[server].server.log.last_index
+        struck = {entry.index for entry in self._table.focus.deleted_by(server)}
+        missing = missing_indexes(self._cluster, leader, server)
+        naming = self.state.moment.naming
+        words = ("from", naming.name(leader)) if self._leaders[1:] else ("copy", "here")
+        for index in filter(missing.__contains__, indexes):
+            if index != new and (move := self.copy(leader, server, index)):
+                is_taken = index in struck or (server, index) in self._table.harm.gaps
+                is_shown = index > end and not is_taken and self._rests
+                yield CardOffer(server, "slot", move, words if is_shown else (), index)
+
+    def preview(self, move: Offered | None) -> dict[int, range]:
+        """Return for each receiver of a copy the indexes at which it would store entries."""
+        if not isinstance(move, acts.Copy):
+            return {}
+        reach, stored = move.reach, {}
+        for server in reach.receivers:
+            missing = missing_indexes(self._cluster, reach.sender, server)
+            stored[server] = range(missing.start, min(missing.stop, reach.up_to + 1))
+        return stored
+
+    def draggable_entry(self, server: int, index: int) -> Entry | None:
+        """Return an entry if the user may drag it to another card."""
+        is_refused = self.state.moment.permissions.obstacle(acts.Copy.word)
+        if is_refused or self._is_editing or not self._is_whiteboard:
+            return None
+        log = self._cluster.hosts[server].server.log
+        return log[index] if log.snapshot_index < index <= log.last_index else None
+
+    def title(self, server: int, move: Offered) -> str:
+        """Return what an offer in the card of a server does."""
+        moment = self.state.moment
+        if isinstance(move, BoardCommand):
+            return move.value.format(server=moment.naming.name(server))
+        return move.title if isinstance(move, PositionEdit) else moves.move_words(move, moment)
+
+
+def _word_of(move: Offered) -> str:
+    """Return the first word of the action that a button performs, or "" if it has none."""
+    if isinstance(move, BoardCommand):
+        return _WORDS.get(move, "")
+    return move.word if isinstance(move, acts.Action) else ""

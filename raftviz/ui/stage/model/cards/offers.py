@@ -1,0 +1,55 @@
+"""What the cards offer: buttons, the moves of the whiteboard, and the edits of a position."""
+
+from collections.abc import Sequence
+from enum import Enum
+from typing import Literal
+
+import msgspec
+
+from raftviz.core.analysis.position_edits import PositionEdit
+from raftviz.core.sim.actions import types as acts
+
+
+class BoardCommand(Enum):
+    """What a button does that has no fixed action."""
+
+    MENU = "All moves of {server}…"
+    MISHAPS = "Lose or hold a message…"
+    SKIP = "Skip to the end of this move"
+    WRITE = "Let a client write to {server}"
+    ADD_SERVER = "Add a server"
+    CHANGE_MEMBERS = "Change members…"
+
+
+Offered = acts.Action | BoardCommand | PositionEdit
+
+Spot = Literal[
+    "button", "waiting", "note", "server", "write", "slot", "add", "members", "mishaps", "skip"
+]
+
+PLUS = ("+",)
+"""The words at the place of a new entry."""
+
+
+class CardOffer(msgspec.Struct, frozen=True, gc=False):
+    """An offer in the card of a server, or outside the cards for the server 0."""
+
+    server: int
+    spot: Spot
+    move: Offered
+    words: tuple[str, ...] = ()
+    """The lines of the label. Without words, the user clicks something that the card already shows."""
+    number: int = 0
+    """The position among the buttons or the links, or the index in the log."""
+    is_quiet: bool = False
+    """Whether the offer is visible only while the user points at its card."""
+    beside: str = ""
+    """The label of a waiting message, for which this offer leaves room."""
+
+
+class VisibleCards(msgspec.Struct, frozen=True, gc=False):
+    """The servers and indexes that are in view, and whether the cards have room for a row of buttons."""
+
+    servers: Sequence[int]
+    indexes: Sequence[int]
+    has_buttons: bool

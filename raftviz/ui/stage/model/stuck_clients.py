@@ -1,0 +1,16 @@
+"""The clients that offer *Ask again*, because they do not ask again by themselves."""
+
+from raftviz.core.session.moves import rests
+from raftviz.core.sim.history import Moment
+from raftviz.raft.addresses import Address
+
+
+def stuck_clients(moment: Moment) -> set[Address]:
+    """Return the clients that need the user. On the whiteboard, all clients do so between two moves."""
+    if moment.staging.hides_moves:
+        return set()
+    clients = moment.state.clients
+    if moment.network.is_whiteboard:
+        return {*clients} if rests(moment) else set()
+    operations = ((address, client.operation) for address, client in clients.items())
+    return {address for address, sent in operations if sent and sent.waits}
