@@ -12,12 +12,9 @@ that raftviz derives from them is a conclusion. There are three degrees:
 Code that reads events after the moment stops at ``moment.known_count``, or reads ``moment.known``.
 """
 
-import re
-from functools import lru_cache
-
 import attrs
 
-from raftviz.core.sim.details import FACT_DETAILS, LEVELS, USUAL_DETAILS, Details
+from raftviz.core.sim.details import FACT_DETAILS, USUAL_DETAILS, Details
 from raftviz.core.sim.units import NEVER
 
 UNNAMED_PROPERTY = "A guarantee"
@@ -66,14 +63,6 @@ class Secrecy:
     """Whether the window shows only the ring, because the logs would answer a question."""
     mentions: frozenset[str] = frozenset()
     """What an author's pointers quote, the questions of a step, and the sentences of a slide."""
-
-    def is_mentioned(self, *texts: str) -> bool:
-        """Return whether an author refers to any of these texts of the stage, or to a part of one."""
-        return bool(self.mentions) and any(_is_mentioned(text, self.mentions) for text in texts)
-
-    def keeps(self, *texts: str) -> bool:
-        """Return whether the stage draws a detail with these texts although it no longer matters."""
-        return self.details >= LEVELS[-1] or self.is_mentioned(*texts)
 
     @property
     def only_facts(self) -> "Secrecy":
@@ -137,17 +126,6 @@ class Secrecy:
     def awaits_prediction(self) -> bool:
         """Whether a question asks what happens next."""
         return self.hides_conclusions and self.hides_later_events
-
-
-@lru_cache(maxsize=256)
-def _is_mentioned(text: str, mentions: frozenset[str]) -> bool:
-    words = _spaced(text)
-    return any(words in other or other in words for other in map(_spaced, mentions))
-
-
-def _spaced(text: str) -> str:
-    """Return a text with a space around each word and each sign, so that only whole words match."""
-    return " {} ".format(" ".join(re.findall(r"\w+|\S", text.casefold())))
 
 
 NO_SECRETS = Secrecy()

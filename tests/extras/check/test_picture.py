@@ -77,7 +77,7 @@ def test_the_probe_is_not_shown():
 @pytest.mark.parametrize(("name", "first"), [("late-request", 3), ("entries-survive", 2)])
 def test_the_logs_show_the_lost_entries(name, first):
     moment = last_moment(finding_in(name))
-    (deletion,) = focus_of(moment, subject_of(moment)).deletions
+    (deletion,) = focus_of(stage_state(moment), subject_of(moment)).deletions
     assert (deletion.server, deletion.entries[0].index) == (3, first)
 
 
@@ -170,7 +170,7 @@ def test_entries_that_a_snapshot_has_deleted_are_shown(qapp):
     campaign = Event(EventKind.TIMEOUT, 3, 0.0, sends=(vote,))
     finding = finding_among_copies(*replicated(4), *installed(2), campaign, rule="install")
     moment = last_moment(finding)
-    assert focus_of(moment, subject_of(moment)).deleted_by(3)[0].index == 3
+    assert focus_of(stage_state(moment), subject_of(moment)).deleted_by(3)[0].index == 3
 
 
 def test_heartbeats_after_a_mistake_are_not_guilty():

@@ -44,10 +44,10 @@ def sentences_outside_column(window: MainWindow):
         return
     state, table = window.stage._state, window.logs.table
     secrecy, badge = state.moment.secrecy, state.setting.bug_words
-    if badge[1:] and not (secrecy.keeps(*badge) or "bugs" in secrecy.given):
+    if badge[1:] and not (state.kept.has(("bugs",)) or "bugs" in secrecy.given):
         yield badge[0]
     for note in (row.note for row in table.rows if row.note):
-        if note.harm_lines and not secrecy.keeps(*note.lines):
+        if note.harm_lines and not state.kept.has(("note", note.lines)):
             yield note.lines[0]
 
 

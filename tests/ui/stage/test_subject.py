@@ -10,6 +10,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.scene import cluster_picture
 
 
@@ -41,5 +42,5 @@ def test_each_server_of_a_healed_minority_shows_its_deleted_entry():
         "at 100ms partition S1 S2; request x=1 to S1; timeout S3; at 200ms heal; "
         'until copies("x=1") == 0 within 1s'
     ).moment
-    deletions = focus_of(moment, subject_of(moment)).deletions
+    deletions = focus_of(stage_state(moment), subject_of(moment)).deletions
     assert {deletion.server for deletion in deletions} == {1, 2}

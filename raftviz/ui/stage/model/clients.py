@@ -1,5 +1,6 @@
 """What the stage shows of the clients: the command for which each one waits, or its receipt."""
 
+from collections.abc import Callable
 from functools import partial
 
 import msgspec
@@ -80,7 +81,9 @@ def _got(moment: Moment, client: Address, command: str, result: str) -> str:
     return for_display(result) + ("" if client in moment.naming.clients else f" for {passenger}")
 
 
-def client_states(moment: Moment, harm: Harm) -> tuple[ClientState, ...]:
+def client_states(
+    moment: Moment, harm: Harm, is_kept: Callable[[ClientState], bool]
+) -> tuple[ClientState, ...]:
     """Return all clients. Those that no longer matter are idle, and such passengers leave the row."""
     cluster, secrecy = moment.state, moment.secrecy
     states = [client_state(moment, client, harm) for client in cluster.clients.values()]
@@ -96,7 +99,7 @@ def client_states(moment: Moment, harm: Harm) -> tuple[ClientState, ...]:
         is_busy = bool(state.asked) or state.is_broken or state.id in busy
         # A question or a harm can build on any receipt, and only tickets always stand above the columns.
         is_needed = (secrecy.hides_conclusions or bool(harm.receipts)) and not state.is_passenger
-        return is_busy or is_needed or secrecy.keeps(state.name, state.status)
+        return is_busy or is_needed or is_kept(state)
 
     return tuple(
         [

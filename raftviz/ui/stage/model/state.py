@@ -29,6 +29,7 @@ from raftviz.core.sim.viewpoint import as_seen
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_states
+from raftviz.ui.stage.model.kept_details import DetailId, KeptDetails
 from raftviz.ui.stage.model.ring_order import Order, Regrouping, ring_at
 from raftviz.ui.stage.model.servers import (
     ServerState,
@@ -71,6 +72,10 @@ class StageBackdrop:
         by_size = sorted(self.ring_groups, key=len, reverse=True)
         return next((at for at, group in enumerate(by_size, 1) if server in group), 0)
 
+    def kept_at(self, moment: Moment, cluster: State) -> KeptDetails:
+        """Return the details that stay at a moment with this backdrop."""
+        return KeptDetails(moment, cluster.hosts, self.around, self.bug_words)
+
     def __hash__(self) -> int:
         return hash((self.groups, self.regrouping, self.network.cuts))
 
@@ -104,6 +109,10 @@ class StageState:
     stripes: Stripes
     harm: Harm
     violations: Sequence[Violation]
+    all_hosts: Mapping[int, Host]
+    """The hosts of ``cluster``, and those that a lesson hides."""
+    has_brief_notes: bool
+    """Whether the notes of the cards have fewer parts and simpler words, for readers at a distance."""
     outline: RingOutline | None = None
     tallies: tuple[Tally, ...] = ()
     named_tallies: Mapping[int, str] = {}
@@ -119,15 +128,20 @@ class StageState:
         """Whether rows fill the stage. To plan a partition, the user gets the ring."""
         return self.setting.network.is_whiteboard
 
-    def tells(self, *notes: str) -> bool:
-        """Return whether a card has these notes on an event or a harm. In a lesson, the author must quote one."""
-        return not self.setting.is_quiet or self.moment.secrecy.keeps(*notes)
+    @property
+    def kept(self) -> KeptDetails:
+        """The details that stay although they no longer matter."""
+        return self.setting.kept_at(self.moment, self.cluster)
+
+    def tells(self, detail: DetailId) -> bool:
+        """Return whether a card has this note on an event or a harm. In a lesson, the author must quote it."""
+        return not self.setting.is_quiet or self.kept.has(detail)
 
 
 def quieted(state: StageState) -> StageState:
     """Return the state for a lesson, whose column tells events, harm and bugs. The badge only counts the bugs."""
     secrecy, badge = state.moment.secrecy, state.setting.bug_words
-    if not ("bugs" in secrecy.given or secrecy.keeps(*badge)):
+    if badge and not ("bugs" in secrecy.given or state.kept.has(("bugs",))):
         badge = badge[-1:]
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=badge, is_quiet=True))
 
@@ -196,12 +210,15 @@ def stage_state(
     if before and _keeps_setting(before, moment, network, harm):
         setting = before.setting
         servers, tallies = _after_event(before, moment, cluster)
-        clients = client_states(moment, harm) if harm or _has_client(moment) else before.clients
+        clients = (
+            _clients(moment, cluster, setting) if harm or _has_client(moment) else before.clients
+        )
         sides = before.sides if _keeps_sides(moment, setting) else _sides(moment, cluster, setting)
     else:
         setting = _setting(moment, tuple(hosts), network, harm)
         servers = _servers(moment, cluster, setting.around)
-        tallies, clients = tuple(tallies_at(moment, hosts.values())), client_states(moment, harm)
+        tallies = tuple(tallies_at(moment, hosts.values()))
+        clients = _clients(moment, cluster, setting)
         sides = _sides(moment, cluster, setting)
     return StageState(
         moment,
@@ -213,6 +230,8 @@ def stage_state(
         _stripes(cluster, servers),
         harm,
         violations,
+        all_hosts=whole.hosts,
+        has_brief_notes=moment.staging.is_slide,
         tallies=tallies,
     )
 
@@ -290,6 +309,11 @@ def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[Serv
     if moment.secrecy.viewpoint:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)
+
+
+def _clients(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[ClientState, ...]:
+    kept = setting.kept_at(moment, cluster)
+    return client_states(moment, setting.around.harm, lambda client: kept.has(("client", client)))
 
 
 def _has_client(moment: Moment) -> bool:

@@ -14,6 +14,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.raft.log import Entry
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_in
+from raftviz.ui.stage.model.state import StageState
 
 
 class Deletion(msgspec.Struct, frozen=True, gc=False):
@@ -51,12 +52,12 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
         return next((found.entries for found in self.deletions if found.server == server), ())
 
 
-def focus_of(moment: Moment, subject: SentenceSubject) -> LogsFocus:
+def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
     """Return what the rows show of the subject. Checks and deletions that would reveal a secret are omitted.
 
     On the whiteboard, the sentence is about a whole move.
     """
-    records, check = [], None
+    moment, records, check = state.moment, [], None
     if moment.network.is_whiteboard:
         if move := last_move(moment):
             records = [record for _, record in move.records]
@@ -66,7 +67,7 @@ def focus_of(moment: Moment, subject: SentenceSubject) -> LogsFocus:
     if check and (check.is_usual or moment.secrecy.hides_terms or moment.hides_bug):
         check = None
     if check:
-        follower = moment.history.host_at(moment.branch, check.follower, moment.count)
+        follower = state.all_hosts[check.follower]
         if shown_log(follower).term_at(check.index) != check.found:
             check = None  # The row no longer shows what the follower has compared.
     deletions = () if moment.secrecy.shows_only_facts else tuple(_deletions(records))

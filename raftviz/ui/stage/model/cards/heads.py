@@ -5,7 +5,8 @@ import msgspec
 from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.viewpoint import asked_flight, named_index
-from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
+from raftviz.raft.messages import InstallSnapshotRequest
+from raftviz.ui.stage.model.detail_words import vote_words
 from raftviz.ui.stage.model.state import StageState
 
 
@@ -76,7 +77,9 @@ def _seen_head(state: StageState, host: Host) -> RowHead:
 
 def shown_vote(state: StageState, host: Host) -> str:
     """Return the vote of a server, unless its term has had a leader and nothing refers to the vote."""
-    vote, secrecy = _vote(state, host), state.moment.secrecy
+    vote, secrecy = vote_words(state.moment, host, state.details), state.moment.secrecy
+    if not vote:
+        return ""
     hosts, term = state.cluster.hosts, state.servers[host.id - 1].term
     recording = state.moment.history.recording
     is_needed = (
@@ -86,18 +89,6 @@ def shown_vote(state: StageState, host: Host) -> str:
         or (recording and recording.own_server)
         or state.harm.servers
         or (secrecy.hides_conclusions and is_contested(hosts, term))
-        or secrecy.keeps(vote, "vote", "votes", "voted", "votedFor")
+        or state.kept.has(("vote", host.id))
     )
     return vote if is_needed or not has_had_leader(state.moment, hosts, term) else ""
-
-
-def _vote(state: StageState, host: Host) -> str:
-    if state.details.isdisjoint(("votes", "voted_for")):
-        return ""
-    is_on_disk = host.status is CRASHED and "durable" not in host.unknown
-    if "voted_for" in host.unknown and not is_on_disk:
-        return "vote ?"
-    if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
-        return f"voted {state.moment.naming.name(candidate)}"
-    asked = asked_flight(state.moment)
-    return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""

@@ -32,8 +32,9 @@ def news_of(
     if focus.check and "terms" in state.details:
         news[focus.check.follower] = (_check_words(focus.check),)
     for deletion in focus.deletions:
-        if state.tells(words := f"{deletion.verb} {entries_words(deletion.entries)}"):
-            news[deletion.server] = (words,)
+        lines = (f"{deletion.verb} {entries_words(deletion.entries)}",)
+        if state.tells(("note", lines)):
+            news[deletion.server] = lines
     if election is None:
         return news
     present = dict(_votes(state, election))
@@ -44,13 +45,13 @@ def news_of(
     return news | {
         voter: lines
         for voter, lines in present.items()
-        if election.answers[voter].number == moment.count - 1 or moment.secrecy.keeps(*lines)
+        if election.answers[voter].number == moment.count - 1 or state.kept.has(("note", lines))
     }
 
 
 def _is_open(state: StageState, election: ShownElection) -> bool:
     """Return whether the votes of an election still matter. On the whiteboard, those of the last move do."""
-    hosts = state.moment.state.hosts  # A lesson can hide the candidate.
+    hosts = state.all_hosts  # A lesson can hide the candidate.
     server = hosts[election.candidate].server
     if state.is_whiteboard or state.harm.servers:
         return True
@@ -61,7 +62,7 @@ def _is_open(state: StageState, election: ShownElection) -> bool:
 def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
     """Yield the votes for the other candidates of a term."""
     moment = state.moment
-    if moment.staging.is_slide or election.prospect is Prospect.WON:
+    if state.has_brief_notes or election.prospect is Prospect.WON:
         return
     for rival, host in state.cluster.hosts.items():
         is_asking = (
@@ -70,12 +71,12 @@ def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tu
         if is_asking and rival != election.candidate:
             for voter, answer in election_at(moment, rival, election.term).answers.items():
                 if answer.is_granted:
-                    yield voter, vote_lines(moment, answer)
+                    yield voter, vote_lines(state, answer)
 
 
 def shows_check(state: StageState, check: ConsistencyCheck) -> bool:
     """Return whether the cards tell a consistency check. An author who shows the indexes shows it, too."""
-    return "indexes" in state.moment.secrecy.given or state.tells(_check_words(check))
+    return "indexes" in state.moment.secrecy.given or state.tells(("note", (_check_words(check),)))
 
 
 def _check_words(check: ConsistencyCheck) -> str:
@@ -91,10 +92,10 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
     naming, secrecy = state.moment.naming, state.moment.secrecy
     candidate = naming.name(election.candidate)
     for voter, answer in election.answers.items():
-        if answer.is_granted and state.moment.staging.is_slide:
+        if answer.is_granted and state.has_brief_notes:
             continue  # The head of the row shows this vote.
         is_spare = answer.is_granted and _has_won_without(state, election, naming.name(voter))
-        reply = vote_lines(state.moment, answer)
+        reply = vote_lines(state, answer)
         yield voter, (*reply, SPARE_VOTE) if is_spare else reply
     if not state.is_whiteboard or election.prospect in (Prospect.OPEN, Prospect.WON):
         return
@@ -108,12 +109,9 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
 
 def _deciding_refusals(state: StageState, election: ShownElection) -> str:
     """Return a text such as “3 of 5 refused”, if the other voters are too few to elect the candidate."""
-    rules, candidate = (
-        ElectionRules.at(state.moment),
-        state.moment.state.hosts[election.candidate].server,
-    )
+    rules, candidate = ElectionRules.at(state.moment), state.all_hosts[election.candidate].server
     refusing = {voter for voter, answer in election.answers.items() if not answer.is_granted}
-    count = rules.count(candidate, state.moment.state.hosts.keys() - refusing)
+    count = rules.count(candidate, state.all_hosts.keys() - refusing)
     if rules.can_win(candidate, count.agreed, refusing):
         return ""
     nouns = (" old voters", " new voters") if count.members.outgoing else ("",)

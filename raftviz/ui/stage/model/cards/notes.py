@@ -12,10 +12,10 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
 from raftviz.raft.server import Leader
-from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.storage import storage_facts
 from raftviz.ui.stage.model.cards.waits import NotePart, saving_words, vote_count, waits_of
+from raftviz.ui.stage.model.detail_words import member_wordings
 from raftviz.ui.stage.model.state import StageState
 
 DAMAGED_DISK = "disk: damaged"
@@ -54,22 +54,22 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
     if state.moment.secrecy.viewpoint:
         return RowNote(news) if news else None
     harm = state.harm.notes_of(host.id) if state.harm.notes else ()
-    if harm and not state.tells(*harm):
+    if harm and not state.tells(("harm", host.id)):
         harm = ()
     if mistake := mistake_values(state.moment, host.id).get("note"):
         harm += (for_display(str(mistake)[:_LONGEST_MISTAKE]),)
-    is_slide = state.moment.staging.is_slide
+    is_brief = state.has_brief_notes
     is_displaced = bool(harm or news) and host.id in state.named_tallies
     lines: Lines = () if is_displaced else tuple(vote_count(state, host))
     if harm:
-        harm = () if is_slide and state.harm.values else harm  # Red values already show it.
+        harm = () if is_brief and state.harm.values else harm  # Red values already show it.
         lines = *harm, *lines
     else:
         lines += news
         # A leader can ignore a removed candidate for ever, and must still tell what it waits for.
-        if not news or (type(host.server.role) is Leader and not is_slide):
-            lines += tuple(waits_of(state, host))[: 1 if is_slide else _MOST_WAITS]
-        lines += () if is_slide and lines else tuple(saving_words(state, host))
+        if not news or (type(host.server.role) is Leader and not is_brief):
+            lines += tuple(waits_of(state, host))[: 1 if is_brief else _MOST_WAITS]
+        lines += () if is_brief and lines else tuple(saving_words(state, host))
     return RowNote(lines, len(harm)) if lines else None
 
 
@@ -116,21 +116,17 @@ def facts_of(state: StageState, host: Host, commit_index: int | None = None) -> 
     secrecy, facts = state.moment.secrecy, list[str]()
     if "memory" in state.details and not host.unknown:
         facts += storage_facts(state, host)
-    elif commit_index is not None and host.is_up and _names_commit_index(state):
+    elif commit_index is not None and host.is_up and state.kept.has(("commit_index",)):
         facts.append(f"commitIndex {commit_index}")
     if not secrecy.viewpoint:
         facts += _facts(state, host)
     return tuple(facts)
 
 
-def _names_commit_index(state: StageState) -> bool:
-    return state.moment.secrecy.is_mentioned("commitIndex")
-
-
 def uses_facts(state: StageState) -> bool:
     """Return whether a run reserves the line for facts at all its times, so that heights stay the same."""
     moment, around = state.moment, state.setting.around
-    if state.details & {"indexes", "memory"} or _names_commit_index(state):
+    if state.details & {"indexes", "memory"} or state.kept.has(("commit_index",)):
         return True
     if moment.secrecy.viewpoint:
         return False
@@ -166,7 +162,7 @@ def shows_members(state: StageState) -> bool:
     is_needed = secrecy.hides_conclusions or bool(state.harm.servers)
     if is_needed or not are_members_settled(state.moment, hosts, first):
         return True
-    return secrecy.keeps("members", "voters", *[_members(state, host) for host in hosts.values()])
+    return state.kept.has(("members",))
 
 
 def _facts(state: StageState, host: Host) -> Iterator[str]:
@@ -174,7 +170,8 @@ def _facts(state: StageState, host: Host) -> Iterator[str]:
     if host.disk.bad_bits:
         yield DAMAGED_DISK
     if shows_members(state):
-        yield _members(state, host)
+        members, *shorter = member_wordings(state.moment, host, around.cluster)
+        yield NotePart(members, *shorter) if shorter else members
     shows_old_vote = around.details >= _DISK_DETAILS and "memory" not in around.details
     if shows_old_vote and "durable" not in host.unknown:
         stored = host.disk.durable
@@ -185,23 +182,3 @@ def _facts(state: StageState, host: Host) -> Iterator[str]:
     if has_lease(host, around.options[host.id]):
         yield "has a lease"
     yield from around.badges[host.id]
-
-
-def _members(state: StageState, host: Host) -> str:
-    """Return the voters and the learners according to the log of a server."""
-    stored, name = shown_log(host).configuration, state.moment.naming.name
-    if "log" in host.unknown or (stored is None and "entries" in host.unknown):
-        return "members: unknown"
-    members = stored or state.setting.around.cluster.configuration
-    if stored is None and host.id not in members.members:
-        return NotePart("its log names no members", "not joined")
-    old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
-    if not old:
-        voters = f"members: {new or 'none'}", counted(len(members.voters), "member")
-        if learners := [name(other) for other in members.members if not members.has_vote(other)]:
-            noun = "learners" if learners[1:] else "learner"
-            return NotePart(f"{voters[0]} · {noun}: {' '.join(learners)}", *voters)
-        return NotePart(*voters)
-    both = f"old {old} · new {new}"
-    sizes = f"{len(members.outgoing)} old, {counted(len(members.voters), 'new member')}"
-    return NotePart(f"members: {both}", both, sizes)

@@ -16,13 +16,17 @@ from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.known_commits import shows_knowledge, waiting_read
 from raftviz.ui.stage.model.cards.waits import NotePart
+from raftviz.ui.stage.model.detail_words import (
+    LONGEST_VALUE,
+    MACHINE_TITLES,
+    REMEMBERS,
+    applied_wordings,
+    repeat_wordings,
+    value_text,
+)
 from raftviz.ui.stage.model.state import StageState
 
-_TITLES = {"seats": "seats sold", "counter": "counter", "lock": "lock"}
-
-_MOST_VALUES, _MOST_SESSIONS, _LONGEST_VALUE = 6, 3, 80
-
-_REMEMBERS = "remembers"
+_MOST_VALUES, _MOST_SESSIONS = 6, 3
 
 _SEARCHED_ENTRIES = 24
 """The newest values and sessions are searched among this number of entries."""
@@ -83,7 +87,7 @@ def machine_title(state: StageState) -> str:
     """
     is_recorded = any("machine" not in host.unknown for host in state.cluster.hosts.values())
     if is_recorded and (_has_usual_values(state) or is_machine_topic(state)):
-        return _TITLES.get(state.moment.history.settings.options.machine, "values")
+        return MACHINE_TITLES.get(state.moment.history.settings.options.machine, "values")
     return ""
 
 
@@ -115,13 +119,13 @@ def machine_view(state: StageState, host: Host) -> MachineView | None:
         keys = [*[other for other in keys if other != key], key]
         if has_seats:
             keys.sort(key=lambda seat: (len(seat), seat))
-    chips = []
+    chips, kept = [], state.kept
     for name in keys:
-        text, seat = _value_text(moment, replica, name), ""
+        text, seat = value_text(moment, replica, name), ""
         if has_seats:
             text = text if name in replica.values else "free"
             seat = for_display(name.removeprefix("seat "))
-        is_named = name == key if key else moment.secrecy.is_mentioned(text, seat and name)
+        is_named = name == key if key else kept.has(("value", host.id, name))
         chips.append(ValueChip(text, is_harmed and key in ("", name), seat, is_named))
     if is_harmed and not chips:
         chips = [ValueChip("none", is_harmed=True)]
@@ -131,8 +135,7 @@ def machine_view(state: StageState, host: Host) -> MachineView | None:
 
 def shows_sessions(state: StageState) -> bool:
     """Return whether cards have all sessions. A question hides them, unless an author points at them."""
-    secrecy = state.moment.secrecy
-    is_hidden = secrecy.hides_conclusions and _REMEMBERS not in secrecy.mentions
+    is_hidden = state.moment.secrecy.hides_conclusions and not state.kept.has(("sessions",))
     return "sessions" in state.details and not is_hidden
 
 
@@ -140,24 +143,22 @@ def machine_facts(state: StageState, host: Host, skipped: tuple[int, ...]) -> tu
     """Return what matters now of a state machine besides its values: a repeat, sessions, and its last index."""
     if host.status is CRASHED:
         return ()
-    server, keeps = host.server, state.moment.secrecy.keeps
+    server, kept = host.server, state.kept
     repeats = [
         index
         for index in skipped
-        if _is_new_repeat(state, server, index)
-        or keeps(f"skipped #{index}", "skipped", "session", "'s request")
+        if _is_new_repeat(state, server, index) or kept.has(("repeat", index))
     ]
-    facts = [NotePart(f"skipped #{index}", "skipped") for index in repeats[-1:]]
+    facts = [NotePart(*repeat_wordings(index)) for index in repeats[-1:]]
     if sessions := sessions_of(state, host, repeats):
         first, *others = sessions
-        facts += SessionFact(f"{_REMEMBERS} {first}", first, *first.shorter), *others
+        facts += SessionFact(f"{REMEMBERS} {first}", first, *first.shorter), *others
     if shows_knowledge(state) and "last_applied" not in host.unknown:
         index, read = server.last_applied, waiting_read(server)
-        words = f"applied up to #{index}" if index else "nothing applied", f"applied #{index}"
         lags = index != server.commit_index and "commit_index" not in host.unknown
         is_awaited = read is not None and (read.index or 0) > index
-        if lags or is_awaited or keeps(*words, "applied", "lastApplied"):
-            facts.append(NotePart(*words))
+        if lags or is_awaited or kept.has(("applied", host.id)):
+            facts.append(NotePart(*applied_wordings(index)))
     return tuple(facts)
 
 
@@ -178,7 +179,7 @@ def snapshot_values(state: StageState, host: Host) -> str:
     moment, replica = state.moment, snapshot.replica
     keys = _newest_keys(moment, replica, snapshot.last_included_index)
     older = len(replica.values) - len(keys)
-    texts = [_value_text(moment, replica, key) for key in keys]
+    texts = [value_text(moment, replica, key) for key in keys]
     lists = [" · ".join(["…", *texts[at:]] if older + at else texts) for at in range(len(texts))]
     return NotePart(lists[0], *lists[1:], counted(len(replica.values), "value")) if lists else ""
 
@@ -227,16 +228,6 @@ def _newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:
     return [*others, *reversed(found)]
 
 
-def _value_text(moment: Moment, replica: Replica, key: str) -> str:
-    """Return a value as its chip says it. Only a map needs the key."""
-    if key not in replica.values:
-        return for_display(f"no {key}"[:_LONGEST_VALUE])
-    text = replica.values[key]
-    if moment.history.settings.options.machine not in _TITLES:
-        text = f"{key}={text}"
-    return for_display(f"{text[:_LONGEST_VALUE]}…" if len(text) > _LONGEST_VALUE else text)
-
-
 def sessions_of(state: StageState, host: Host, repeats: Sequence[int]) -> list[SessionFact]:
     """Return the sessions that recognized these repeats, and others if sessions are the topic."""
     if host.status is CRASHED or "machine" in host.unknown:
@@ -258,7 +249,7 @@ def sessions_of(state: StageState, host: Host, repeats: Sequence[int]) -> list[S
         if key in sessions and len(texts) < _MOST_SESSIONS:
             serial, result = sessions[key]
             name = moment.naming.name(client) if client else f"session {key}"
-            request, result = f"{name}'s request {serial}", result[:_LONGEST_VALUE] or "none"
+            request, result = f"{name}'s request {serial}", result[:LONGEST_VALUE] or "none"
             forms = f"{request}: {result}", f"{name}: {result}"
             texts.append(SessionFact(*map(for_display, forms)))
     return texts

@@ -271,14 +271,14 @@ def logs_table(
     leaders, has_commits = leaders_of(hosts), "commits" in details
     counted = leaders if has_commits else ()
     tallies = tuple([tally for host in counted if (tally := tally_of(moment, committed, host))])
-    focus = focus_of(moment, subject)
+    focus = focus_of(state, subject)
     if focus.check and not shows_check(state, focus.check):
         focus = replace(focus, check=None)
     election = election_of(state, subject)
     pointers = _pointers(state, leaders, selected, request)
     # On a slide, another line would change the size of all texts.
     is_chosen = request is not None or isinstance(selected, PickedServer)
-    selects_pointers = bool(pointers) and is_chosen and not moment.staging.is_slide
+    selects_pointers = bool(pointers) and is_chosen and not state.has_brief_notes
     news = news_of(state, focus, election)
     title = machine_title(state)
     builder = builder or RowBuilder()

@@ -9,21 +9,21 @@ from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.moves.election import VoteAnswer
 from raftviz.core.sim.fault_reasons import DECIDED
-from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.host import shown_log
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Log
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.ui.stage.model.cards.notes import ComparisonPart, Lines
+from raftviz.ui.stage.model.state import StageState
 
 LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
 AS_REQUESTED = "from the request"
 
 
-def vote_lines(moment: Moment, answer: VoteAnswer) -> Lines:
+def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
     """Return the answer of a voter. Add its reason, unless a lesson hides it."""
-    request = answer.request
-    host, candidate = _host(moment, answer.voter.id), moment.naming.name(request.candidate_id)
+    moment, request = state.moment, answer.request
+    host, candidate = state.all_hosts[answer.voter.id], moment.naming.name(request.candidate_id)
     term = max(request.term, answer.voter.current_term)
     is_past = not host.is_up or host.server.current_term > term
     if answer.is_granted:
@@ -37,11 +37,11 @@ def vote_lines(moment: Moment, answer: VoteAnswer) -> Lines:
     is_early = answer.is_granted and "commits" in moment.secrecy.withheld
     if is_early or not moment.secrecy.shows_terms or moment.branch[answer.number].has(DECIDED):
         return (f"{verdict} {candidate}",)
-    return f"{verdict} {candidate}", *_reason_lines(moment, answer, is_past=is_past)
+    return f"{verdict} {candidate}", *_reason_lines(state, answer, is_past=is_past)
 
 
-def _reason_lines(moment: Moment, answer: VoteAnswer, *, is_past: bool) -> Lines:  # noqa: PLR0911 - one return for each reason
-    voter, term, name = answer.voter, answer.request.term, moment.naming.name
+def _reason_lines(state: StageState, answer: VoteAnswer, *, is_past: bool) -> Lines:  # noqa: PLR0911 - one return for each reason
+    voter, term, name = answer.voter, answer.request.term, state.moment.naming.name
     if answer.is_ignored:
         if isinstance(voter.role, Leader):
             return ("because I led" if is_past else LEADS,)
@@ -51,17 +51,17 @@ def _reason_lines(moment: Moment, answer: VoteAnswer, *, is_past: bool) -> Lines
             f"term {term} was stale" if is_past else _compared("term", term, voter.current_term),
         )
     if answer.reason is why.REFUSE_VOTE_ALREADY_VOTED:
-        is_of_term = answer.other_vote and may_cite(moment, voter.id, "vote_in_term")
+        is_of_term = answer.other_vote and may_cite(state.moment, voter.id, "vote_in_term")
         when = f"in term {term}" if is_of_term else "earlier"
         return (f"voted {name(voter.voted_for)} {when}",)
     if answer.is_granted and answer.other_vote:
         return (f"also voted {name(answer.other_vote)} in term {term}",)
     if answer.is_granted and (is_past or term < voter.current_term):
         return (f"in term {term}",)
-    return _log_lines(moment, answer)
+    return _log_lines(state, answer)
 
 
-def _log_lines(moment: Moment, answer: VoteAnswer) -> Lines:
+def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
     """Return the reason for an answer that the rule about logs has decided."""
     if answer.explanation is None:
         return ()
@@ -72,17 +72,17 @@ def _log_lines(moment: Moment, answer: VoteAnswer) -> Lines:
     rule = (CHANGED_RULE,) if differs and is_changed else ()
     if not (request.last_log_index or log.last_index):
         return rule or (in_term,)  # Empty logs decide nothing.
-    if _shows_compared_logs(moment, answer):
-        return (*rule, *_comparisons(moment, answer, differs=differs)) or (CHANGED_RULE,)
+    if _shows_compared_logs(state, answer):
+        return (*rule, *_comparisons(state, answer, differs=differs)) or (CHANGED_RULE,)
     if differs or answer.explanation.wording:
         return rule or (in_term,)
-    candidate = moment.naming.name(request.candidate_id)
+    candidate = state.moment.naming.name(request.candidate_id)
     return (f"{candidate} was {'up-to-date' if answer.is_granted else 'behind'}",)
 
 
-def _comparisons(moment: Moment, answer: VoteAnswer, *, differs: bool) -> Lines:
+def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lines:
     """Return the numbers by which a voter has decided. The answer ``differs`` if it is not that of Raft."""
-    request, log = answer.request, answer.voter.log
+    moment, request, log = state.moment, answer.request, answer.voter.log
     last = request.last_log_index, request.last_log_term
     source = () if may_cite(moment, request.candidate_id, "last_log") else (AS_REQUESTED,)
     # For a vote that Raft forbids, both comparisons show what the changed rule has overlooked.
@@ -90,23 +90,19 @@ def _comparisons(moment: Moment, answer: VoteAnswer, *, differs: bool) -> Lines:
         return *source, *compared_logs(*last, log, both=True)
     if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
         return *source, *compared_by_rule(*last, answer.voter, answer.rules)
-    if moment.staging.is_slide and not source and last[::-1] < _end(log)[::-1]:
+    if state.has_brief_notes and not source and last[::-1] < _end(log)[::-1]:
         is_longer = request.last_log_term == log.last_term
         return ("my log is longer" if is_longer else "my last term is higher",)
     return *source, *compared_logs(*last, log)
 
 
-def _shows_compared_logs(moment: Moment, answer: VoteAnswer) -> bool:
+def _shows_compared_logs(state: StageState, answer: VoteAnswer) -> bool:
     request = answer.request
-    candidate = _host(moment, request.candidate_id).server
+    candidate = state.all_hosts[request.candidate_id].server
     still_asks = isinstance(candidate.role, Candidate) and candidate.current_term == request.term
     is_as_sent = _end(candidate.log) == (request.last_log_index, request.last_log_term)
-    is_as_compared = _end(shown_log(_host(moment, answer.voter.id))) == _end(answer.voter.log)
+    is_as_compared = _end(shown_log(state.all_hosts[answer.voter.id])) == _end(answer.voter.log)
     return is_as_compared and (still_asks or is_as_sent)
-
-
-def _host(moment: Moment, server: int) -> Host:
-    return moment.history.host_at(moment.branch, server, moment.count)
 
 
 def _end(log: Log) -> tuple[int, int]:

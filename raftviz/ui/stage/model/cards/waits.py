@@ -84,7 +84,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         named = f"{nouns} from {_names(state, count.agreed)}"
         if count.agreed == (host.id,):
             named = f"has its own {noun}"
-    if state.moment.staging.is_slide:
+    if state.has_brief_notes:
         named = f"has {short}"
     yield _with_need(state, count, named, short)
 
@@ -133,14 +133,14 @@ def _read_words(state: StageState, server: Server, count: QuorumCount | None) ->
     ):
         confirmed = _confirmed(state, count)
         texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
-        if state.moment.staging.is_slide:  # The class may vote next on whether the read waits.
+        if state.has_brief_notes:  # The class may vote next on whether the read waits.
             texts = f"leadership {confirmed}", "checks that it leads", "leader check"
         if not _is_on_ring(state, server, count):
             yield _with_need(state, count, *texts)
         elif state.moment.secrecy.hides_conclusions:
             yield texts[-1]
         else:
-            subject = "the leader check" if state.moment.staging.is_slide else "a read"
+            subject = "the leader check" if state.has_brief_notes else "a read"
             yield _need(count, "confirmation", subject)
         if server.last_applied < read.index <= server.commit_index:
             yield AWAITS_APPLY.format(read.index)
@@ -165,12 +165,12 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
         if committed < log.last_index:
             newer = f"an entry of term {term}" if "terms" in state.details else "a newer entry"
             short = f"needs a t{term} entry" if "terms" in state.details else f"needs {newer}"
-            sign = "entry " if moment.staging.is_slide else "#"
+            sign = "entry " if state.has_brief_notes else "#"
             yield NotePart(f"{sign}{log.last_index} waits for {newer}", f"waits for {newer}", short)
         return
     subject = entry
     copies, whole = counted(len(count.agreed), "copy"), f"{entry} {_confirmed(state, count)}"
-    if moment.staging.is_slide:
+    if state.has_brief_notes:
         # The class can see copies of which the leader does not know.
         copies = f"{len(count.agreed)} confirmed"
         subject = entry.replace("#", "entry ")
@@ -260,12 +260,12 @@ def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = 
     elif count.missing[1:]:
         old, new = count.missing
         need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
-        if state.moment.staging.is_slide and not (old and new):
+        if state.has_brief_notes and not (old and new):
             voter = f"{more} {'old' if old else 'new'} voter".strip()
             need = f"needs {counted(old or new or 0, voter)}"
     else:
         need = short = f"needs {count.missing[0]}{more}"
-    separator = ", " if state.moment.staging.is_slide else " · "
+    separator = ", " if state.has_brief_notes else " · "
     return CountPart(
         *[f"{text}{separator}{need}" for text in texts], f"{title}: {short}" if title else short
     )

@@ -153,7 +153,7 @@ def test_deleted_entries_are_shown_if_the_recording_contains_them(old, lacked, l
     before = PartlyKnownHost(replace(host.server, log=old), host.disk, unknown=frozenset({lacked}))
     after = PartlyKnownHost(host.server, host.disk, unknown=frozenset({lacks}))
     world.branch.append(replace(now(world).last, part=2, before=before, after=after), {})
-    focus = focus_of(now(world), SentenceSubject(len(world.branch) - 1))
+    focus = focus_of(stage_state(now(world)), SentenceSubject(len(world.branch) - 1))
     assert bool(focus.deletions) is is_shown
 
 

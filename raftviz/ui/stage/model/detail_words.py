@@ -1,0 +1,70 @@
+"""The wordings of a server's vote, members and state machine. Cards show them, and authors quote them."""
+
+from raftviz.core.sim.details import Details
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.viewpoint import asked_flight
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.state_machine import Replica
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+
+MACHINE_TITLES = {"seats": "seats sold", "counter": "counter", "lock": "lock"}
+
+LONGEST_VALUE = 80
+
+REMEMBERS = "remembers"
+
+
+def vote_words(moment: Moment, host: Host, details: Details) -> str:
+    """Return the vote of a server, or "" if votes are hidden."""
+    if details.isdisjoint(("votes", "voted_for")):
+        return ""
+    is_on_disk = host.status is CRASHED and "durable" not in host.unknown
+    if "voted_for" in host.unknown and not is_on_disk:
+        return "vote ?"
+    if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
+        return f"voted {moment.naming.name(candidate)}"
+    asked = asked_flight(moment)
+    return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""
+
+
+def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, ...]:
+    """Return the voters and the learners according to the log of a server, the longest wording first."""
+    stored, name = shown_log(host).configuration, moment.naming.name
+    if "log" in host.unknown or (stored is None and "entries" in host.unknown):
+        return ("members: unknown",)
+    members = stored or cluster.configuration
+    if stored is None and host.id not in members.members:
+        return "its log names no members", "not joined"
+    old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
+    if not old:
+        voters = f"members: {new or 'none'}", counted(len(members.voters), "member")
+        if learners := [name(other) for other in members.members if not members.has_vote(other)]:
+            noun = "learners" if learners[1:] else "learner"
+            return f"{voters[0]} · {noun}: {' '.join(learners)}", *voters
+        return voters
+    both = f"old {old} · new {new}"
+    sizes = f"{len(members.outgoing)} old, {counted(len(members.voters), 'new member')}"
+    return f"members: {both}", both, sizes
+
+
+def applied_wordings(index: int) -> tuple[str, str]:
+    """Return up to which index a server has applied its log."""
+    return f"applied up to #{index}" if index else "nothing applied", f"applied #{index}"
+
+
+def repeat_wordings(index: int) -> tuple[str, str]:
+    """Return that a state machine has skipped the repeated request at an index."""
+    return f"skipped #{index}", "skipped"
+
+
+def value_text(moment: Moment, replica: Replica, key: str) -> str:
+    """Return a value as its chip says it. Only a map needs the key."""
+    if key not in replica.values:
+        return for_display(f"no {key}"[:LONGEST_VALUE])
+    text = replica.values[key]
+    if moment.history.settings.options.machine not in MACHINE_TITLES:
+        text = f"{key}={text}"
+    return for_display(f"{text[:LONGEST_VALUE]}…" if len(text) > LONGEST_VALUE else text)
