@@ -12,6 +12,8 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Action
 
+ORIGIN_TITLE = "How these logs can occur"
+
 
 def play_moves(session: Session, moves: Iterable[Action]) -> None:
     """Make some moves, which get no undo entries of their own."""
@@ -30,6 +32,6 @@ def position_session(position: Position, variants: tuple[str, ...] = ()) -> Sess
 def origin_session(answers: PositionAnswers) -> Session:
     """Return a whiteboard with the moves that lead from empty logs to a position."""
     settings, moves = moves_to_position(answers)
-    session = Session.of_settings(settings, "How these logs can occur")
+    session = Session.of_settings(settings, ORIGIN_TITLE)
     play_moves(session, moves)
     return session

@@ -47,6 +47,16 @@ class _Frame(NamedTuple):
     time_us: float
 
 
+def side_checker(home: Session, origin: Cursor, name: str) -> Checker:
+    """Return the checker of a copy of the history, in which a story can branch off at ``origin``."""
+    history = copy.copy(home.history)
+    history.branches = [*history.branches]
+    aside = Branch(-1, name, origin.branch, origin.count, int(origin.time_us))
+    checker = home.checker.on_detached_branch(aside, names_causes=False)
+    checker.history = history
+    return checker
+
+
 class ContinuationSession(Session):
     """Plays the history of a checker. Users can move in it, but not change it.
 
@@ -85,12 +95,7 @@ class ContinuationSession(Session):
         details: Details | None = None,
     ) -> "ContinuationSession":
         """Continue the session ``home`` from ``start``, where the student has decided for the server ``me``."""
-        history = copy.copy(home.history)
-        history.branches = [*history.branches]
-        origin = continuation.origin(start)
-        aside = Branch(-1, name, origin.branch, origin.count, int(origin.time_us))
-        checker = home.checker.on_detached_branch(aside, names_causes=False)
-        checker.history = history
+        checker = side_checker(home, continuation.origin(start), name)
         stops, known = continuation.open(checker, start, name), home.spoilers.secrecy
         secrecy = Secrecy(
             hides_terms=known.hides_terms,

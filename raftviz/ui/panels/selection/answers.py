@@ -9,7 +9,6 @@ from functools import partial
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from raftviz.core.analysis import demonstration
 from raftviz.core.analysis.answers import (
     PositionAnswers,
     answers_about,
@@ -17,15 +16,16 @@ from raftviz.core.analysis.answers import (
     possible_answers_at,
 )
 from raftviz.core.analysis.clusters import NoPositionError
+from raftviz.core.analysis.demonstration import DemonstrationError
 from raftviz.core.explain.answer_text import fate_text
 from raftviz.core.explain.majorities.elections import defeat_argument
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.moves import rests
-from raftviz.core.session.positions import origin_session, play_moves
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.session.session import Session
-from raftviz.core.session.undo import Cursor, free_name
-from raftviz.core.sim.actions.types import Action, Whiteboard
+from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
@@ -40,10 +40,12 @@ from raftviz.ui.panels.selection.answer_page import (
     can_show_commit,
     verdicts,
 )
+from raftviz.ui.panels.selection.examples import AnswerExample, find_example
 from raftviz.ui.panels.selection.inspection import SelectionRow, may_answer
 from raftviz.ui.panels.selection.position_editor import PositionEditor
 from raftviz.ui.panels.selection.tables import ValueTable
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.stories.player import StoryPlayer
 
 _AFTER_THE_MOVE = "raftviz looks for an answer when this move has ended."
 
@@ -54,7 +56,7 @@ _LOSS_WORDS = {True: "yes", False: "no", None: "unknown"}
 
 
 class Answers(QWidget):
-    """Follows each edit and each move. During *Show me*, it offers only the way back."""
+    """Follows each edit and each move. During *Show me*, it offers only to go back or to continue."""
 
     changed = Signal()
     """Emitted when the answers, the text of the position or the wish for answers has changed."""
@@ -68,8 +70,9 @@ class Answers(QWidget):
         self._asked: object = None
         self._shown: tuple[object, ...] = ()
         self._marked: PositionAnswers | None = None
-        self._left: Cursor | None = None
-        """During *Show me*, the position that the user has asked about."""
+        self._example: AnswerExample | None = None
+        self.player = StoryPlayer(context, self, _BACK)
+        self.player.changed.connect(self.changed)
         self._was_on_whiteboard = False
         self._fate = 0
         """The number of the selected entry among the fates."""
@@ -91,28 +94,31 @@ class Answers(QWidget):
         self.marking.setCheckable(True)
         self.marking.setProperty("small", "true")
         self.marking.toggled.connect(self.changed)
-        self.back = small_button("back", _BACK, self.go_back, "End the example   Esc")
+        self.back = small_button("back", _BACK, self.player.leave, "End the example   Esc")
+        self.keep = small_button(
+            "keep", "Continue from here", self._keep_example, "Make your own moves in this example"
+        )
         self.loss, self.commit = (
             small_button(kind, text, partial(self._show_fate, kind), f"Play moves that {kind} it")
             for kind, text in (("lose", "Show me"), ("commit", "Show me its commit"))
         )
         self._tools = FlowRow(self.editor.editing, self.marking, spacing=4)
-        self._examples = FlowRow(self.back, self.loss, self.commit, spacing=4)
+        self._examples = FlowRow(self.back, self.keep, self.loss, self.commit, spacing=4)
         parts = self.editor, self.verdicts, self._tools, self._examples, self.reasons
         column_layout(self, *parts, margins=0, spacing=6)
-        self._controller.session_changed.connect(self._leave_example)
 
     def show_session(self, session: Session) -> None:
         """Answer for the displayed position, as soon as it rests."""
         moment, picked = session.moment, self._controller.selected
-        if self._left is None:
+        is_example = self.player.is_on_stage
+        if not is_example:
             if self._was_on_whiteboard and not session.is_on_whiteboard:
                 with QSignalBlocker(self):
                     self.marking.setChecked(False)
             self._was_on_whiteboard = session.is_on_whiteboard
         # In a lesson, the answers could solve a task, so they wait until the student asks.
         is_welcome = session.spoilers.of_lesson is None or self.marking.isChecked()
-        may_tell = self._left is None and is_welcome and may_answer(moment)
+        may_tell = not is_example and is_welcome and may_answer(moment)
         is_asked = may_tell and (session.is_on_whiteboard or self.marking.isChecked())
         has_fate = may_tell and not (moment.history.is_bug_hunt or session.is_recording)
         entry = picked if isinstance(picked, PickedEntry) and has_fate else None
@@ -125,7 +131,7 @@ class Answers(QWidget):
         self._solve(moment if (is_asked or entry) and is_resting and not mistake else None)
         self._mark(self.found if self.marking.isChecked() else None)
         shows_position = is_asked and picked is None
-        self.setVisible(shows_position or entry is not None or self._left is not None)
+        self.setVisible(shows_position or entry is not None or is_example)
         waits = ""
         if not is_resting:
             waits = (
@@ -135,14 +141,15 @@ class Answers(QWidget):
             )
         # Selection calls this method in each frame, but no text depends on the time between events.
         at = moment.branch, moment.count, moment.secrecy, session.obstacle(Whiteboard)
-        shown = at, shows_position, entry, self._left, self.found, self._problem, mistake, waits
+        shown = at, shows_position, entry, is_example, self.found, self._problem, mistake, waits
         if shown == self._shown:
             return
         self._shown = shown
         self.editor.setVisible(shows_position)
         self._tools.setVisible(shows_position)
         self.marking.setText("Mark on cards" if session.is_on_whiteboard else "Hide answers")
-        self.back.setVisible(self._left is not None)
+        self.back.setVisible(is_example)
+        self.keep.setVisible(is_example)
         self.loss.hide()
         self.commit.hide()
         self.reasons.show_plain(mistake or self._problem or waits)
@@ -150,7 +157,7 @@ class Answers(QWidget):
             self._show_entry(entry, session)
         else:
             self._show_position(moment, is_shown=shows_position and not (mistake or self._problem))
-        self.reasons.setVisible(bool(self.reasons.text()) and self._left is None)
+        self.reasons.setVisible(bool(self.reasons.text()) and not is_example)
         self._examples.setVisible(
             not all(b.isHidden() for b in (self.back, self.loss, self.commit))
         )
@@ -237,59 +244,35 @@ class Answers(QWidget):
         else:
             try:
                 self._show_example(answers, kind, number)
-            except demonstration.DemonstrationError as error:
+            except DemonstrationError as error:
                 controller.show_status(obstacle_text(str(error)))
 
     def _show_example(self, answers: PositionAnswers, kind: str, number: int) -> None:
-        moment = self._controller.session.moment
-        if kind == "origin":
-            history = origin_session(answers)
-            history.go_to_start()
-            self._enter_example()
-            self._controller.show_aside(history)
-        elif kind == "elect":
-            self._open_branch(
-                f"S{number} wins", demonstration.moves_to_elect(moment, answers, number)
-            )
-        else:
-            fate = answers.fates[number]
-            find = demonstration.moves_to_lose if kind == "lose" else demonstration.moves_to_commit
-            self._open_branch(
-                f"{kind} entry {fate.index} of term {fate.entry[-1]}", find(moment, answers, fate)
-            )
-        self._controller.play()
-
-    def _open_branch(self, name: str, moves: list[Action]) -> None:
         session = self._controller.session
-        self._enter_example()
         session.finish_move()
-        session.open_branch(free_name(name, session.branch_names()))
-        start = session.cursor
-        play_moves(session, moves)
-        self._controller.go(start.branch, start.count, start.time_us)
+        self._example, known = find_example(session, answers, kind, number), session.moment.secrecy
+        self.player.load(
+            self._example.story(Secrecy(details=known.details, withheld=known.withheld))
+        )
+        self.player.play()
+        # In a lesson, the panel closes when the selection ends, but it has the way back.
+        self._context.show_panel(PanelId.SELECTION)
 
-    def _enter_example(self) -> None:
-        self._left = self._controller.session.cursor
-        self._controller.select(None)
-        self.changed.emit()
-        self._context.modes.enter(Mode(_BACK, lambda: self._left is not None, self.go_back))
-
-    def _leave_example(self) -> None:
-        self._left = None
-        self.changed.emit()
-
-    def go_back(self) -> None:
-        """After *Show me*, show the position and its answers again."""
-        left = self._left
-        self._controller.leave_aside()
-        self._leave_example()
-        if left is None:
-            return
-        branch = self._controller.session.visible_branch(left.branch)
-        if not branch.hidden and left.count <= len(
-            branch
-        ):  # The user can have undone the position.
-            self._controller.go(branch, left.count, left.time_us)
+    def _keep_example(self) -> None:
+        """Replace the story by a branch with the same moves, in which the user can act."""
+        assert self._example is not None
+        controller, home = self._controller, self._example.home
+        self.player.rest()
+        reached = controller.session.cursor
+        self.player.leave()
+        if home is not controller.session:
+            controller.show_aside(home)
+            self._context.modes.enter(
+                Mode(_BACK, lambda: controller.session is home, controller.leave_aside)
+            )
+        controller.select(None)
+        self._example.open_branch()
+        controller.go(home.branch, reached.count, reached.time_us)
 
 
 def _is_surely_committed(moment: Moment, entry: PickedEntry) -> bool:

@@ -83,7 +83,7 @@ def test_show_me_plays_to_its_end_and_leads_back(person, link, end):
     panel(person).follow_link(link)
     person.wait(60, frames=240)
     assert (logs(person.session), person.session.playback.playing) == (end, False)
-    panel(person).go_back()
+    panel(person).back.click()
     assert person.session.cursor == asked
 
 
@@ -166,13 +166,61 @@ def test_show_me_loses_the_selected_entry_and_offers_the_way_back(person):
     assert logs(person.session) == "12 1 13"
 
 
-def test_the_way_back_does_not_lead_to_a_deleted_branch(person):
-    first = person.session.branch
-    person.window.controller.select(PickedEntry(1, 2, 2))
-    panel(person).loss.click()
-    first.hidden = True
+def test_show_me_adds_no_branch_to_the_run(person):
+    home = person.session
+    panel(person).follow_link("lose:1")
+    assert home.branch_names() == {"main"}
+
+
+def test_show_me_tells_each_move(person):
+    panel(person).follow_link("elect:3")
+    assert person.window.controller.caption == "These moves show how S3 can win."
+    panel(person).player.show(at_end=True)
+    assert person.window.controller.caption.startswith("S3 wins")
+
+
+def test_an_example_can_become_a_branch_of_the_run(person):
+    home = person.session
+    panel(person).follow_link("lose:1")
+    panel(person).player.show(at_end=True)
+    panel(person).keep.click()
+    assert (home.branch.name, logs(home)) == ("lose entry 2 of term 2", "13 1 13")
+
+
+@pytest.mark.parametrize("link", ["commit:1", "origin:0"])
+def test_the_user_can_continue_an_example_with_other_moves(person, link):
+    panel(person).follow_link(link)
+    panel(person).keep.click()
+    click(person, "S2 crashes")
+    assert not person.session.moment.state.hosts[2].is_up
+
+
+@pytest.mark.parametrize("is_continued", [False, True])
+def test_esc_leads_from_the_origin_back_to_the_position(person, is_continued):
+    home = person.session
+    panel(person).follow_link("origin:0")
+    if is_continued:
+        panel(person).keep.click()
+    person.press("Esc")
+    assert person.session is home
+
+
+def test_an_example_leads_back_to_the_answers_with_the_clock(shared_window, qtbot):
+    person = shared_window.open(quiet_session())
+    person.inspector.ask.click()
+    qtbot.waitUntil(lambda: panel(person).found is not None)
+    panel(person).follow_link("elect:2")
+    panel(person).player.show(at_end=True)
     panel(person).back.click()
-    assert person.session.branch is not first
+    qtbot.waitUntil(lambda: verdicts(person)[:1] == ["Yes"])
+
+
+def test_the_way_back_does_not_lead_to_a_deleted_branch(person):
+    person.session.open_branch("asked")
+    panel(person).follow_link("lose:1")
+    person.window.controller.undo()
+    panel(person).back.click()
+    assert not person.session.branch.hidden
 
 
 def test_in_a_lesson_the_answers_wait_until_the_student_asks(person):
