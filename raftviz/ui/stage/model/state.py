@@ -5,6 +5,7 @@ moment. A page needs the state after every event, and keeps the parts whose inpu
 """
 
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 
 import attrs
 from msgspec.structs import replace
@@ -12,9 +13,11 @@ from msgspec.structs import replace
 from raftviz.core.explain.bug_text import badge_words
 from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.harm import NO_HARM, Harm
+from raftviz.core.explain.moves.election import ShownElection, shown_election
 from raftviz.core.explain.receipts import rival_receipts
 from raftviz.core.explain.setting_text import badges_at
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.moves import last_move
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment, State
@@ -122,6 +125,11 @@ class StageState:
     def details(self) -> Details:
         """The details that the stage shows."""
         return self.setting.around.details
+
+    @cached_property
+    def whiteboard_election(self) -> ShownElection | None:
+        """The election that the moves are about. Both the notes and the offers of the cards need it."""
+        return shown_election(self.moment) if last_move(self.moment) else None
 
     @property
     def is_whiteboard(self) -> bool:

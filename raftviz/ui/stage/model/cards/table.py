@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.commit_bracket import CommitBracket, commit_bracket
 from raftviz.core.explain.copy_tally import CopyTally, tally_of
 from raftviz.core.explain.harm import NO_HARM, Harm
-from raftviz.core.explain.moves.election import ShownElection, clock_election, shown_election
+from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
 from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
@@ -431,7 +431,7 @@ def election_of(state: StageState, subject: SentenceSubject) -> ShownElection | 
     if "votes" not in state.details or moment.secrecy.viewpoint:
         return None
     if state.is_whiteboard:
-        return shown_election(moment) if last_move(moment) else None
+        return state.whiteboard_election
     return (
         None
         if moment.secrecy.shows_only_facts
