@@ -5,8 +5,9 @@ the model asks for the id of this detail. Wordings are compared only on demand, 
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from functools import lru_cache
+from itertools import product
 from typing import Literal
 
 import msgspec
@@ -56,45 +57,46 @@ class KeptDetails(msgspec.Struct, frozen=True):
             return False
         if kind == "sessions":  # Only a pointer counts, because a question can ask for them.
             return REMEMBERS in secrecy.mentions
-        return any(_is_mentioned(text, secrecy.mentions) for text in self._wordings(detail))
+        return _is_mentioned(self._wordings(detail), secrecy.mentions)
 
-    def _wordings(self, detail: DetailId) -> Iterator[str]:  # noqa: C901 - one case for each kind
-        """Yield what the stage says of a detail, and the other words that authors use for it."""
+    def _wordings(self, detail: DetailId) -> tuple[str, ...]:  # noqa: C901 - one case for each kind
+        """Return what the stage says of a detail, and the other words that authors use for it."""
         moment, hosts, around = self.moment, self.hosts, self.around
+        texts: tuple[str, ...] = ()
         match detail[0]:
             case "bugs":
-                yield from self.bug_words
+                texts = self.bug_words
             case "commit_index":
-                yield "commitIndex"
+                texts = ("commitIndex",)
             case "members":
-                yield from ("members", "voters")
-                yield from (
-                    member_wordings(moment, host, around.cluster)[0] for host in hosts.values()
-                )
+                lists = [member_wordings(moment, host, around.cluster) for host in hosts.values()]
+                texts = "members", "voters", *[wordings[0] for wordings in lists]
             case "applied":
-                yield from ("applied", "lastApplied")
-                yield from applied_wordings(hosts[detail[1]].server.last_applied)
+                index = hosts[detail[1]].server.last_applied
+                texts = "applied", "lastApplied", *applied_wordings(index)
             case "harm":
-                yield from around.harm.notes_of(detail[1])
+                texts = around.harm.notes_of(detail[1])
             case "vote":
-                yield from ("vote", "votes", "voted", "votedFor")
-                yield vote_words(moment, hosts[detail[1]], around.details)
+                vote = vote_words(moment, hosts[detail[1]], around.details)
+                texts = "vote", "votes", "voted", "votedFor", vote
             case "repeat":
-                yield from ("session", "'s request", *repeat_wordings(detail[1]))
+                texts = "session", "'s request", *repeat_wordings(detail[1])
             case "value":
                 _, server, key = detail
-                yield value_text(moment, hosts[server].server.replica, key)
-                yield key if moment.history.settings.options.machine == "seats" else ""
+                seat = key if moment.history.settings.options.machine == "seats" else ""
+                texts = value_text(moment, hosts[server].server.replica, key), seat
             case "client":
-                yield from (detail[1].name, detail[1].status)
+                texts = detail[1].name, detail[1].status
             case "note":
-                yield from detail[1]
+                texts = detail[1]
+        return texts
 
 
 @lru_cache(maxsize=256)
-def _is_mentioned(text: str, mentions: frozenset[str]) -> bool:
-    words = _spaced(text)
-    return any(words in other or other in words for other in map(_spaced, mentions))
+def _is_mentioned(texts: tuple[str, ...], mentions: frozenset[str]) -> bool:
+    """Return whether an author's words contain one of these texts, or are a part of one."""
+    pairs = product(map(_spaced, texts), map(_spaced, mentions))
+    return any(text in words or words in text for text, words in pairs)
 
 
 def _spaced(text: str) -> str:
