@@ -21,7 +21,7 @@ from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
-from raftviz.ui.stage.ring.scene import RingScene
+from raftviz.ui.stage.ring_pictures import RingPictures
 from raftviz.ui.stage.timeline.index import TimelineIndex
 
 SIZE = (1000.0, 700.0)
@@ -89,7 +89,7 @@ def picture(
     frame = frame_at(now(seen) if isinstance(seen, World) else seen, **looks)
     if time_us is not None:
         frame = attrs.evolve(frame, time_us=time_us)
-    return RingScene().picture(frame, size, text_scale, marks, reduced_motion=reduced_motion)
+    return RingPictures().picture(frame, size, text_scale, marks, reduced_motion=reduced_motion)
 
 
 def texts_of(shown: ClusterPicture) -> list[str]:

@@ -43,8 +43,8 @@ from raftviz.ui.panels.clients.model import Operations, verdict_words
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
 from raftviz.ui.stage.timeline.scene import timeline_picture
 from tests.as_text import as_text

@@ -19,8 +19,8 @@ from raftviz.core.sim.history import Moment, Recording
 from raftviz.core.sim.host import Host
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.as_text import as_text
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played

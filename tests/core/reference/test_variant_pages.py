@@ -28,8 +28,8 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.catalog import all_lessons
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do
 

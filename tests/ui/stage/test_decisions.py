@@ -23,8 +23,8 @@ from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.signs import client_signs
+from raftviz.ui.stage.model.ring import shown_clients
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.teaching.decisions.cards import DecisionCard
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.stage.resting.pictures import pictures_of_round
@@ -271,5 +271,5 @@ def test_a_crowded_row_keeps_the_client_of_a_message_in_flight() -> None:
     state = harmed.state
     quiet = next(c.id for c in state.clients if not (c.is_broken or c.is_idle))
     cluster = attrs.evolve(state.cluster, flights={0: SimpleNamespace(source=1, target=quiet)})
-    shown = client_signs(harmed.ring.plan, attrs.evolve(state, cluster=cluster), named=())
-    assert quiet in [sign.client.id for sign in shown]
+    shown = shown_clients(attrs.evolve(state, cluster=cluster), named=())
+    assert quiet in [client.id for client in shown]

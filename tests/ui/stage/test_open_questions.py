@@ -37,8 +37,8 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.session.sample_runs import shipped as played
 from tests.course import shipped_lessons

@@ -5,9 +5,10 @@ from random import Random
 import attrs
 import pytest
 
+from raftviz.ui.stage.model import bursts
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring import trajectories as planning
-from raftviz.ui.stage.ring.signs import layout_of
+from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import led_by, played
 from tests.ui.stage.logs.tables import moments
 from tests.ui.stage.random_runs import random_run, random_sale
@@ -30,10 +31,11 @@ def test_the_backdrop_is_used_again_after_a_message():
 
 
 def test_the_trajectories_of_successive_states_calculate_no_state_again(monkeypatch):
-    world, laid = played("cluster 3\ntimeout S1\nrequests every 50ms\nrun 150ms").world, None
-    monkeypatch.setattr(planning, "stage_state", lambda moment: pytest.fail(str(moment.count)))
-    for state in map(stage_state, moments(world)):
-        laid = planning.trajectories(layout_of(state, (385, 535), 1), state, laid)
+    world = played("cluster 3\ntimeout S1\nrequests every 50ms\nrun 150ms").world
+    monkeypatch.setattr(bursts, "stage_state", lambda moment: pytest.fail(str(moment.count)))
+    pictures = RingPictures()
+    for moment in moments(world):
+        pictures.picture(still_frame(moment), (385, 535))
 
 
 def test_lost_messages_do_not_make_the_ring_forget_how_its_order_came_about():

@@ -1,4 +1,4 @@
-"""What the stage shows of one server: its role, its status and its term."""
+"""What the stage shows of one server: its role, its status, its term and its timer."""
 
 from collections.abc import Mapping
 
@@ -12,9 +12,13 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Status
 from raftviz.core.sim.members import ClusterRole, role_in_cluster
+from raftviz.core.sim.units import NEVER
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.ui.stage.model.motion import Start
+
+Timer = tuple[int, int]
+"""The times at which an election timer has started, and at which it expires."""
 
 
 class WonElection(msgspec.Struct, frozen=True, gc=False):
@@ -97,6 +101,12 @@ def seen_state(moment: Moment, shown: ServerState) -> ServerState:
     if moment.state.hosts[shown.id].unknown:
         return replace(shown, term=0, term_text="?", role="follower", word="", is_seen=False)
     return shown
+
+
+def timer_of(host: Host, details: Details) -> Timer | None:
+    """Return the election timer of a server, if it is running and the stage shows it."""
+    is_running = host.is_up and host.timer_us < NEVER and type(host.server.role) is not Leader
+    return (host.timer_from_us, host.timer_us) if is_running and "timers" in details else None
 
 
 def is_candidate(host: Host) -> bool:

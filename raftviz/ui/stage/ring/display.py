@@ -21,8 +21,8 @@ from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
-from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring_pictures import RingPictures
 
 
 class RingDisplay(QWidget):
@@ -37,7 +37,7 @@ class RingDisplay(QWidget):
         super().__init__()
         self._moment: Moment | None = None
         self._frame: StageFrame | None = None
-        self._scene = RingScene()
+        self._pictures = RingPictures()
         self._marks = Marks()
         self._theme = LIGHT
         self._highlights: dict[str, frozenset[Picked]] = {}
@@ -152,7 +152,7 @@ class RingDisplay(QWidget):
     def picture(self) -> ClusterPicture | None:
         """The displayed diagram, or None before the first call of ``show_frame``."""
         if self._picture is None and self._frame is not None:
-            self._picture = self._scene.picture(
+            self._picture = self._pictures.picture(
                 self._frame,
                 self.diagram_size,
                 self._text_scale,

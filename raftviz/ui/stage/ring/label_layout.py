@@ -4,13 +4,12 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.core.sim.staging import ServerLabels
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.stage.ring.layout_types import RingLayout, RingPosition, line_height
 
 
 @lru_cache(maxsize=64)
-def with_server_labels(plan: RingLayout, labels: ServerLabels) -> RingLayout:
+def with_server_labels(plan: RingLayout, labels: tuple[tuple[int, str], ...]) -> RingLayout:
     """Return a layout with each label beside its disc. A label without room is only on its card."""
     for server, text in labels:
         if server not in plan.servers:

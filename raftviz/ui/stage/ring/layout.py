@@ -34,7 +34,7 @@ _MARGIN = 5.0
 _Ratios = tuple[float, float]
 """The limits for the ratio of a ring's width to its height."""
 
-_RING, _SLIDE_RING = (0.65, 1.55), (0.5, 2.4)
+_RING, _OUTLINE_RING = (0.65, 1.55), (0.5, 2.4)
 
 _MOST_WITH_LABELS = 12
 """The maximum number of servers in a diagram with labels."""
@@ -60,8 +60,8 @@ _PILL, _NARROWEST_PILL = 9.0, 3.0
 _FEW_CLIENTS = 3
 """The number of places in the row of clients, unless more clients are present."""
 
-_SLIDE_WIDTH, _SLIDE_HEIGHT = 19, 22
-"""The text of a slide grows until the diagram has this width or this height, in text sizes."""
+_OUTLINE_WIDTH, _OUTLINE_HEIGHT = 19, 22
+"""With an outline, the text grows until the diagram has this width or this height, in text sizes."""
 
 
 @lru_cache(maxsize=64)
@@ -97,7 +97,7 @@ def layout(
 
 
 @lru_cache(maxsize=16)
-def slide_layout(
+def outline_layout(
     size: tuple[float, float],
     servers: tuple[int, ...],
     clients: tuple[Address, ...],
@@ -107,12 +107,12 @@ def slide_layout(
     *,
     order: Order,
 ) -> RingLayout:
-    """Return the positions of these servers and clients among all that have a place on a slide."""
-    font = round(max(_FONT * text_scale, min(size[0] / _SLIDE_WIDTH, size[1] / _SLIDE_HEIGHT)))
+    """Return the positions of these servers and clients among all that have a place in the outline."""
+    font = round(max(_FONT * text_scale, min(size[0] / _OUTLINE_WIDTH, size[1] / _OUTLINE_HEIGHT)))
     plan, row, room = _empty_layout(size, font, text_scale, outline.badge)
     top = row.y + row.h + 3 * font if outline.contacts else _MARGIN + _TALLY * font
     room = room._replace(y=top, h=room.y + room.h - top)
-    plan = _with_ring(plan, outline.servers, room, 0.25, _SLIDE_RING)
+    plan = _with_ring(plan, outline.servers, room, 0.25, _OUTLINE_RING)
     contacts = [*outline.contacts]
     if (
         outline.groups

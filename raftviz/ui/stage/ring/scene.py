@@ -14,11 +14,10 @@ from raftviz.core.session.selection import (
     PickedMessage,
     PickedServer,
 )
-from raftviz.core.sim.details import Details
-from raftviz.core.sim.host import Host
-from raftviz.core.sim.units import NEVER
-from raftviz.raft.server import Leader
-from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.messages import LostMessage
+from raftviz.ui.stage.model.motion import MotionClock
+from raftviz.ui.stage.model.ring import RingState
+from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.lanes import link_of
@@ -34,7 +33,6 @@ from raftviz.ui.stage.ring.message_layout import (
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
 from raftviz.ui.stage.ring.tally_layout import tally_signs
-from raftviz.ui.stage.ring.trajectories import Trajectories, trajectories
 
 _CROWD = 40
 """More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
@@ -43,43 +41,28 @@ _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
 
 
-def cluster_picture(
-    frame: StageFrame, size: tuple[float, float], text_scale: float = 1.0, marks: Marks = NO_MARKS
-) -> ClusterPicture:
-    """Return the cluster diagram for a single frame. ``size`` is in logical pixels."""
-    return RingScene().picture(frame, size, text_scale, marks)
-
-
-def has_timer(host: Host, details: Details) -> bool:
-    """Return whether the election timer of a server is running, and the stage shows it."""
-    is_running = host.is_up and host.timer_us < NEVER and type(host.server.role) is not Leader
-    return is_running and "timers" in details
-
-
 class RingScene:
-    """Calculates the diagrams of successive frames, and keeps the parts that stay the same."""
+    """The diagram between two events. If it ``is_still``, people have time to read, so it shows more."""
 
-    def __init__(self) -> None:
-        self._of: tuple[object, ...] = ()
-        self._laid: Trajectories | None = None
+    def __init__(
+        self,
+        plan: RingLayout,
+        ring: RingState,
+        ways: Sequence[Way],
+        lost: LostMessage | None,
+        marks: Marks,
+        *,
+        is_still: bool,
+    ) -> None:
+        self._ring, self._is_still = ring, is_still
+        self._still = still_parts(plan, ring, marks)
+        self._loss = loss_sign(plan, lost) if lost else None
+        self._sort(plan, ways, _named_messages(ways, ring, marks))
 
     def picture(
-        self,
-        frame: StageFrame,
-        size: tuple[float, float],
-        text_scale: float = 1.0,
-        marks: Marks = NO_MARKS,
-        *,
-        reduced_motion: bool = False,
+        self, time_us: float, clock: MotionClock, *, reduced_motion: bool
     ) -> ClusterPicture:
-        """Return the cluster diagram for a frame."""
-        state, time_us, clock = frame.state, frame.time_us, frame.clock
-        of = (state, size, text_scale, frame.subject, frame.is_still, marks)
-        if of != self._of:
-            plan = signs.layout_of(state, size, text_scale)
-            self._laid = trajectories(plan, state, self._laid)
-            self._of, self._still = of, still_parts(plan, frame, marks)
-            self._sort(self._laid.flying, frame, marks)
+        """Return the cluster diagram at a time."""
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
         dots, fields = self._dots.at(time_us, steps), None
         tokens = tuple([way.sign(time_us, steps) for way in self._tokens])
@@ -87,9 +70,10 @@ class RingScene:
             names = [box for _, box, _ in self._still.groups.names] if self._still.groups else []
             names += [sign.box for sign in self._still.tallies]
             fields = fields_sign(plan, [*tokens, *dots], self._named, names)
-        regrouping, offsets = state.setting.regrouping, None
+        regrouping, offsets = self._ring.regrouping, None
         if (glide := clock.remaining(regrouping.start if regrouping else None)) and regrouping:
-            before = signs.layout_of(state, size, text_scale, regrouping.before)
+            size = plan.width, plan.height
+            before = signs.layout_of(self._ring.occupants, size, plan.text_scale, regrouping.before)
             swerve = 4 * glide * (1 - glide)
             offsets = [
                 (glide * dx + swerve * aside_x, glide * dy + swerve * aside_y)
@@ -97,19 +81,18 @@ class RingScene:
             ]
         return replace(
             self._still,
-            servers=tuple(self._servers(frame, offsets, _TIMER_STEPS * reduced_motion)),
+            servers=tuple(self._servers(time_us, clock, offsets, _TIMER_STEPS * reduced_motion)),
             lanes=self._lanes,
-            loss=self._loss.clear_of(tokens) if self._loss and frame.is_still else self._loss,
+            loss=self._loss.clear_of(tokens) if self._loss and self._is_still else self._loss,
             fields=fields,
             dots=dots,
             tokens=tokens,
             opacity=(1 - glide) ** 3,
         )
 
-    def _sort(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
+    def _sort(self, plan: RingLayout, ways: Sequence[Way], named: frozenset[int]) -> None:
         """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
-        plan, named = self._still.plan, _named_messages(ways, frame, marks)
-        self._named = named if frame.is_still and plan.has_labels else frozenset()
+        self._named = named if self._is_still and plan.has_labels else frozenset()
         self._tokens = [way for way in ways if way.look.has_nose] if plan.has_labels else []
         with_lanes = self._tokens
         if len(self._tokens) > _CROWD:
@@ -118,9 +101,8 @@ class RingScene:
         self._tokens.sort(key=lambda way: way.flight_id in named)
         ids = {way.flight_id for way in self._tokens}
         self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
-        self._loss = loss_sign(plan, frame.state, frame.subject.number)
         self._lanes: tuple[LaneSign, ...] = ()
-        every = [*self._dots.ways, *self._tokens] if frame.is_still else with_lanes
+        every = [*self._dots.ways, *self._tokens] if self._is_still else with_lanes
         for shown in (every, with_lanes, [way for way in every if way.flight_id in named]):
             looks = {way.look.lane: way.look for way in shown}.values()
             if len(looks) <= MOST_LANES:
@@ -128,24 +110,24 @@ class RingScene:
                 break
 
     def _servers(
-        self, frame: StageFrame, offsets: list[signs.Offset] | None, steps: int
+        self, time_us: float, clock: MotionClock, offsets: list[signs.Offset] | None, steps: int
     ) -> Iterator[ServerSign]:
-        state, time_us = frame.state, frame.time_us
-        every = zip(self._still.servers, state.servers, state.cluster.hosts.values(), strict=True)
-        for at, (sign, server, host) in enumerate(every):
+        every = zip(self._still.servers, self._ring.servers, self._ring.timers, strict=True)
+        for at, (sign, server, running) in enumerate(every):
             timer, crown, (dx, dy) = None, sign.crown, offsets[at] if offsets else (0, 0)
-            if has_timer(host, state.details):
-                span = host.timer_us - host.timer_from_us
-                timer = max(0.0, min(1.0, (host.timer_us - time_us) / span)) if span > 0 else 0.0
+            if running:
+                start_us, end_us = running
+                span = end_us - start_us
+                timer = max(0.0, min(1.0, (end_us - time_us) / span)) if span > 0 else 0.0
                 timer = round(timer * steps) / steps if steps else timer
-            elif server.election and (rest := frame.clock.remaining(server.election.start)):
+            elif server.election and (rest := clock.remaining(server.election.start)):
                 from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy
             yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
 
 
-def _named_messages(ways: Sequence[Way], frame: StageFrame, marks: Marks) -> frozenset[int]:
+def _named_messages(ways: Sequence[Way], ring: RingState, marks: Marks) -> frozenset[int]:
     """Return the id of the selected message, or else those of the messages that a sentence or an author names.
 
     An author names a request by highlighting only its sender and its receiver.
@@ -157,14 +139,14 @@ def _named_messages(ways: Sequence[Way], frame: StageFrame, marks: Marks) -> fro
     ends = {picked.id for picked in watched if isinstance(picked, PickedServer)}
     between = (way for way in (ways if ends else ()) if {way.look.source, way.look.target} == ends)
     ids = [way.flight_id for way in between if way.look.words and way.look.words.values]
-    return frozenset(ids or frame.subject.messages or ())
+    return frozenset(ids or ring.subject.messages or ())
 
 
-def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
+def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> ClusterPicture:
     """Return the diagram without the parts that move between two events."""
-    state, actors, argument = frame.state, frame.subject.actors, frame.subject.argument
-    clients = signs.client_signs(plan, state, actors)
-    links = [*signs.contact_signs(plan, clients), *signs.link_signs(plan, state.setting.network)]
+    actors = ring.subject.actors
+    clients = tuple([signs.client_sign(plan, client) for client in ring.clients])
+    links = [*signs.contact_signs(plan, clients), *signs.link_signs(plan, ring.links)]
     for link in {marks.selected, marks.hovered}:
         if isinstance(link, PickedLink) and {link.source, link.target} <= {
             *plan.servers,
@@ -174,29 +156,26 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
             links.append(LinkSign(link.source, link.target, lane, "pointed", plan.token))
     subjects: list[Picked] = [*marks.highlighted]
     # If a lesson or an explanation highlights servers, these are the subject, except at a resting point.
-    is_resting = frame.subject.messages is not None
+    is_resting = ring.subject.messages is not None
     has_highlight = any(isinstance(picked, PickedServer) for picked in subjects)
-    if frame.subject.is_outlined and (is_resting or not has_highlight):
+    if ring.subject.is_outlined and (is_resting or not has_highlight):
         subjects += [PickedServer(actor) if actor > 0 else PickedClient(actor) for actor in actors]
     # The outline of an answer replaces the red one. The card still shows the harm.
-    outlined = dict(marks.answers)
-    servers = (
-        replace(server, is_broken=False)
-        if server.is_broken and PickedServer(server.id) in outlined
-        else server
-        for server in state.servers
-    )
-    tallies = tally_signs(plan, state)
+    servers: Sequence[ServerState] = ring.servers
+    if outlined := dict(marks.answers):
+        servers = [
+            replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
+            for server in servers
+        ]
+    tallies = tally_signs(plan, ring.tallies, ring.servers)
     return ClusterPicture(
         plan,
-        tuple([signs.server_sign(plan, state, server) for server in servers]),
+        tuple([signs.server_sign(plan, ring, server) for server in servers]),
         clients,
-        signs.side_signs(plan, state),
+        signs.side_signs(plan, ring),
         tuple(links),
-        signs.rules_mark(plan, state.setting.bug_words),
-        groups_sign(plan, argument, tallies)
-        if argument and argument.holds_in(state.cluster)
-        else None,
+        signs.rules_mark(plan, ring.occupants.bug_words),
+        groups_sign(plan, ring.majorities, tallies) if ring.majorities else None,
         tallies=tallies,
         subjects=tuple(dict.fromkeys(subjects)),
         marks=marks,

@@ -8,18 +8,15 @@ from functools import lru_cache
 from itertools import combinations, starmap
 from math import dist, hypot, inf
 
-import attrs
-
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.quorum import majority
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.base.theme.theme import first_with_color
-from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.tallies import LABELS, MOST_NAMED, Tally, TallyRow
 from raftviz.ui.stage.ring.lanes import lane_of, token_font
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.signs import layout_of
 from raftviz.ui.stage.ring.symbol_data import TallyForm, TallySign
 
 _MOST_SLOTS = 8
@@ -29,10 +26,12 @@ _STACKING_COST = 2.5
 """A label stands above the slots only if this frees so many points of lanes."""
 
 
-def tally_signs(plan: RingLayout, state: StageState) -> tuple[TallySign, ...]:
+def tally_signs(
+    plan: RingLayout, tallies: tuple[Tally, ...], servers: tuple[ServerState, ...]
+) -> tuple[TallySign, ...]:
     """Return the tallies at their places. In a diagram without room for a tally, only the card counts."""
-    terms = [state.servers[tally.server - 1].term for tally in state.tallies]
-    return _placed(plan, state.tallies, *terms)
+    terms = [servers[tally.server - 1].term for tally in tallies]
+    return _placed(plan, tallies, *terms)
 
 
 @lru_cache(maxsize=128)
@@ -44,17 +43,6 @@ def _placed(plan: RingLayout, tallies: tuple[Tally, ...], *terms: int) -> tuple[
                 signs.append(TallySign(tally, form, box, first_with_color(term)))
                 break
     return tuple(signs)
-
-
-def beside_ring(
-    state: StageState, size: tuple[float, float], text_scale: float = 1.0
-) -> StageState:
-    """Return the state for cards beside a ring of this size. They do not repeat the names in its tallies."""
-    if not (state.tallies and size[0]):
-        return state
-    signs = tally_signs(layout_of(state, size, text_scale), state)
-    named = {sign.tally.server: sign.tally.label for sign in signs if sign.form.has_names}
-    return attrs.evolve(state, named_tallies=named) if named else state
 
 
 @lru_cache(maxsize=128)

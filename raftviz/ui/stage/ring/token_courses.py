@@ -55,6 +55,7 @@ import numpy as np
 from msgspec.structs import replace
 from numpy.typing import NDArray
 
+from raftviz.ui.stage.model.bursts import MOST_PLANNED
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.message_data import Way
 
@@ -70,8 +71,6 @@ _SAMPLES, _GAP = 64, 3.0
 _BLEND = 6
 """The number of steps in which a token changes over to another course."""
 
-MOST_PLANNED = 32
-"""Among more messages, a new token would find no free course, so it does not search for one."""
 
 _MOST_TURNS = 48
 """The maximum number of courses that are planned again after one event."""
@@ -105,13 +104,7 @@ def with_courses(
     ways: Sequence[Way], earlier: Mapping[int, Way], time_us: float
 ) -> tuple[Way, ...]:
     """Give each trajectory a course. At ``time_us``, the ``earlier`` tokens stay where they are."""
-    planned, fresh = {}, []
-    for way in ways:
-        old = earlier.get(way.flight_id)
-        if old and (old is way or replace(old, course=()) == way):
-            planned[way.flight_id] = old
-        else:
-            fresh.append(way)
+    planned, fresh = _kept_and_fresh(ways, earlier)
     gives_way = len(ways) <= MOST_PLANNED and any(way.look.has_nose for way in ways)
     meetings, weights = _Pairs(), _Pairs()
 
@@ -127,6 +120,8 @@ def with_courses(
     # A token on a short lane has the least choice, so it chooses first.
     for way in sorted(fresh, key=lambda way: (way.look.token.is_dot, round(way.look.lane.length))):
         plan(way)
+    if not meetings:
+        return tuple([planned[way.flight_id] for way in ways])
     best, least, turns = dict(planned), meetings.total(), Counter(way.flight_id for way in fresh)
     for _ in range(_MOST_TURNS):
         if not meetings:
@@ -139,6 +134,20 @@ def with_courses(
         if meetings.total() < least:
             best, least = dict(planned), meetings.total()
     return tuple([best[way.flight_id] for way in ways])
+
+
+def _kept_and_fresh(
+    ways: Sequence[Way], earlier: Mapping[int, Way]
+) -> tuple[dict[int, Way], list[Way]]:
+    """Return the earlier trajectories that still apply, and those that need a course."""
+    kept, fresh = {}, []
+    for way in ways:
+        old = earlier.get(way.flight_id)
+        if old and (old is way or replace(old, course=()) == way):
+            kept[way.flight_id] = old
+        else:
+            fresh.append(way)
+    return kept, fresh
 
 
 def _planned(

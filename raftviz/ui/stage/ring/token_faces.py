@@ -15,6 +15,7 @@ from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.model.messages import ROUTINE_SHAPES, UNKNOWN_REQUEST
 from raftviz.ui.stage.ring.lanes import free_stretch, lane_of, token_font, tokens_have_words
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageMark, TokenTile
@@ -22,9 +23,6 @@ from raftviz.ui.stage.ring.tally_layout import tally_room
 
 MARK = 0.95
 """The width of a mark such as ✓, in text sizes."""
-
-UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
-"""The shapes of messages whose deciding field a recording lacks."""
 
 _MOST_TILES, _MOST_CHARACTERS = 3, 6
 """Beyond these limits, several entries share one tile."""
@@ -123,7 +121,7 @@ def message_look(
     """
     lane, font = lane_of(plan, *link, is_cut=is_cut), token_font(plan)
     if words is None:
-        plain = MessageWords("", is_routine=shape in {"dot", "accepted"})
+        plain = MessageWords("", is_routine=shape in ROUTINE_SHAPES)
         size = 1.4 * plan.token if plain.is_routine else max(7.0, 1.4 * plan.token)
         face = token_face(shape, term, plain, size, is_small=True)
         return MessageLook(*link, shape, lane, with_badges(face, is_held=is_held), is_cut)

@@ -11,14 +11,14 @@ from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import Start
-from raftviz.ui.stage.model.servers import ServerState
+from raftviz.ui.stage.model.ring import RingState, ring_occupants, ring_state, shown_clients
+from raftviz.ui.stage.model.servers import ServerState, timer_of
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes, signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.scene import has_timer, still_parts
+from raftviz.ui.stage.ring.scene import still_parts
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
 from raftviz.ui.teaching.share.drawings import Table, Track
@@ -87,14 +87,14 @@ class DiagramTracks:
         """Return the symbol of the two groups with which a sentence argues, or None."""
         if subject.argument is None:
             return None
-        plan = signs.layout_of(state, self._size, self._text_scale)
+        plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         self.kinds.add("groups")
-        sign = groups_sign(plan, subject.argument, tally_signs(plan, state))
+        sign = groups_sign(plan, subject.argument, tally_signs(plan, state.tallies, state.servers))
         return self._symbols.spot(shapes.groups(sign, plan))
 
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""
-        plan = signs.layout_of(state, self._size, self._text_scale)
+        plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         ground = plan, state.setting, state.sides, state.clients if plan.sides else ()
         self._note("ground", count, ground, self._ground, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)
@@ -106,9 +106,10 @@ class DiagramTracks:
         before, self._hosts = self._hosts, state.cluster.hosts
         for server, host in self._hosts.items():
             if before.get(server) is not host:
-                since_us = host.timer_from_us
-                timer = since_us - self._start.time_us, host.timer_us - since_us
-                self._timers[server].note(count, timer if has_timer(host, state.details) else None)
+                if timer := timer_of(host, state.details):
+                    start_us, end_us = timer
+                    timer = start_us - self._start.time_us, end_us - start_us
+                self._timers[server].note(count, timer)
 
     def _note(
         self,
@@ -125,7 +126,7 @@ class DiagramTracks:
             self._layers[layer].note(count, number)
 
     def _ground(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        picture = still_parts(plan, StageFrame(state, state.moment.time_us))
+        picture = still_parts(plan, ring_state(state))
         self.kinds.update(kinds_in(picture))
         return map(self._symbols.spot, (*shapes.ground(picture), *shapes.side_captions(picture)))
 
@@ -133,29 +134,32 @@ class DiagramTracks:
         """Return the start of the last glide, and then from where each server has come."""
         if (regrouping := state.setting.regrouping) is None:
             return ()
-        before = signs.layout_of(state, self._size, self._text_scale, regrouping.before)
+        before = signs.layout_of(
+            ring_occupants(state), self._size, self._text_scale, regrouping.before
+        )
         return start_on_page(regrouping.start, self._start), *signs.glides(plan, before)
 
     def _clients(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Yield the address, the symbol and the outline of each client."""
-        for sign in signs.client_signs(plan, state):
-            self.kinds.add(client_kind(sign.client))
-            spot = self._symbols.spot
-            yield sign.client.id, spot(shapes.client(sign)), spot(shapes.outline(sign))
+        for client in shown_clients(state):
+            self.kinds.add(client_kind(client))
+            sign, spot = signs.client_sign(plan, client), self._symbols.spot
+            yield client.id, spot(shapes.client(sign)), spot(shapes.outline(sign))
 
     def _tallies(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        if tallies := tally_signs(plan, state):
+        if tallies := tally_signs(plan, state.tallies, state.servers):
             self.kinds.add("tally")
         return map(self._symbols.spot, shapes.tallies(tallies))
 
     def _servers(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        self.kinds.update(kinds_in(still_parts(plan, StageFrame(state, state.moment.time_us))))
-        return (self._server(plan, state, server) for server in state.servers)
+        ring = ring_state(state)
+        self.kinds.update(kinds_in(still_parts(plan, ring)))
+        return (self._server(plan, ring, server) for server in state.servers)
 
-    def _server(self, plan: RingLayout, state: StageState, server: ServerState) -> Hashable:
+    def _server(self, plan: RingLayout, ring: RingState, server: ServerState) -> Hashable:
         """Return a server's address, disc, outline, timer and crown."""
-        sign, symbols, crown = signs.server_sign(plan, state, server), self._symbols, None
-        (disc, x, y), (radius, ring, knob) = shapes.server(sign), shapes.timer(sign.face)
+        sign, symbols, crown = signs.server_sign(plan, ring, server), self._symbols, None
+        (disc, x, y), (radius, arc, knob) = shapes.server(sign), shapes.timer(sign.face)
         about = f"{server.name}: {server.words}"
         if sign.face.has_crown:
             start = server.election and start_on_page(server.election.start, self._start)
@@ -164,6 +168,6 @@ class DiagramTracks:
             server.id,
             symbols.spot((disc._replace(key=(disc.key, about), about=about), x, y)),
             symbols.spot(shapes.outline(sign)),
-            (*symbols.spot((ring, x, y)), symbols.number(knob), radius),
+            (*symbols.spot((arc, x, y)), symbols.number(knob), radius),
             crown,
         )

@@ -5,14 +5,16 @@ from collections.abc import Hashable, Sequence
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.stage.model.state import StageState, is_shown
+from raftviz.ui.stage.model.messages import lost_message
+from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.traffic import TrafficTracker
 from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import lane_pen, line_color
 from raftviz.ui.stage.ring.tally_layout import tally_signs
-from raftviz.ui.stage.ring.trajectories import Trajectories, basis_of, trajectories
+from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
@@ -24,7 +26,9 @@ class MessageTracks:
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
         self._symbols, self._start, self._kinds = symbols, start, kinds
-        self._laid: Trajectories | None = None
+        self._tracker, self._planner = TrafficTracker(), TrajectoryPlanner()
+        self._plan: RingLayout | None = None
+        self._laid: dict[int, Way] = {}
         self._count = 0
         self._looks, self._routes, self._courses = Table(), Table(), Table()
         self._known: dict[Hashable, int] = {}
@@ -59,7 +63,7 @@ class MessageTracks:
         if not flying:
             return None
         plan = flying[0][1]
-        taken = [tally.box for tally in tally_signs(plan, state)]
+        taken = [tally.box for tally in tally_signs(plan, state.tallies, state.servers)]
         sign = fields_sign(plan, signs, subject.messages, taken)
         return sign and self._symbols.spot(shapes.fields(sign))
 
@@ -68,27 +72,26 @@ class MessageTracks:
         for count, plan, state, subject in steps:
             self._count = count
             self._note_state(plan, state)
-            if plan.has_labels and (loss := message_layout.loss_sign(plan, state, subject.number)):
+            if plan.has_labels and (lost := lost_message(state, subject.number, has_words=True)):
+                loss = message_layout.loss_sign(plan, lost)
                 # Rounding lets many losses share a symbol.
                 loss = loss._replace(place=round(loss.place, 1))
                 self._losses[str(count)] = self._symbols.spot(shapes.loss(loss))
                 self._kinds.add("lost")
 
     def _note_state(self, plan: RingLayout, state: StageState) -> None:
-        before, last = self._laid, state.moment.last
-        if not plan.has_labels and before and last and before.of == basis_of(plan, state):
-            # A large cluster has thousands of messages, which do not depend on each other.
-            flights = (flight for flight in last.flights if is_shown(flight, state.details))
-            ways = [message_layout.way_of(plan, state, flight) for flight in flights]
-            for way in message_layout.shown_ways(ways, state):
-                self._begin(way, plan)
+        # A large cluster has thousands of messages, which do not depend on each other.
+        last = state.moment.last if plan is self._plan and not plan.has_labels else None
+        if last and (sent := self._tracker.sent_in(last, state)) is not None:
+            for message in sent:
+                self._begin(message_layout.way_of(plan, message), plan)
             self._end(last.ended)
             return
-        self._laid = trajectories(plan, state, before)
-        old = {way.flight_id: way for way in before.flying} if before else {}
-        for flight_id in self._flying.keys() - {way.flight_id for way in self._laid.flying}:
+        ways = self._planner.ways(plan, self._tracker.traffic(state, has_words=plan.has_labels))
+        old, self._laid, self._plan = self._laid, {way.flight_id: way for way in ways}, plan
+        for flight_id in self._flying.keys() - self._laid.keys():
             self._end(flight_id)
-        for way in self._laid.flying:
+        for way in ways:
             if old.get(way.flight_id) != way:
                 self._begin(way, plan)
 

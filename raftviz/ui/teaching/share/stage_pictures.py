@@ -24,9 +24,8 @@ from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.state import quieted
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import Marks
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.stage.ring.tally_layout import beside_ring
+from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page_panels import PagePanels

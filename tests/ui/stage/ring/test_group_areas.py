@@ -16,7 +16,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.group_areas import draw_groups, groups_sign
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.core.explain.moments import REFUSED
 from tests.core.sim.whiteboards import board, play
 

@@ -26,9 +26,9 @@ from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring.shapes import outlines
+from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.worlds import (
     SIZE,
@@ -104,7 +104,7 @@ def test_on_the_whiteboard_a_held_message_waits_before_its_receiver() -> None:
 
 
 def test_the_way_of_a_message_is_reused_after_another_event() -> None:
-    seen, scene = quiet_world(), RingScene()
+    seen, scene = quiet_world(), RingPictures()
     frame = frame_at(now(seen), is_still=False)
     before = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     seen.step()
@@ -114,7 +114,7 @@ def test_the_way_of_a_message_is_reused_after_another_event() -> None:
 
 
 def test_an_earlier_moment_has_the_same_message_positions_again() -> None:
-    seen, scene = quiet_world(), RingScene()
+    seen, scene = quiet_world(), RingPictures()
     frame = frame_at(now(seen))
     then = scene.picture(frame, SIZE)
     seen.run_until(seen.time_us + ms(100))
@@ -436,7 +436,7 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
 
 def _in_motion(seen: World, parts: tuple[float, ...]) -> list[ClusterPicture]:
     """Return the diagrams of one scene, after these parts of a motion that the last event has started."""
-    scene, frame, span_us = RingScene(), frame_at(now(seen)), motion_us(seen.settings)
+    scene, frame, span_us = RingPictures(), frame_at(now(seen)), motion_us(seen.settings)
     clocks = (MotionClock(seen.time_us + part * span_us, span_us, 0) for part in parts)
     return [scene.picture(attrs.evolve(frame, clock=clock), SIZE) for clock in clocks]
 

@@ -13,8 +13,7 @@ from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.tally_layout import beside_ring
+from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.worlds import played
 from tests.ui.stage.random_runs import every_moment

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.history import Moment
-from raftviz.ui.stage.ring.scene import RingScene
+from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import do, played
 from tests.ui.stage.random_runs import every_moment, random_run
 from tests.ui.worlds import frame_at, now
@@ -38,7 +38,7 @@ def frames(seen, times):
 
 
 def longest_jump(seen, times):
-    scene = RingScene()
+    scene = RingPictures()
     return max(
         dist((old.x, old.y), (sign.x, sign.y))
         for before, after in pairwise(scene.picture(frame, RING) for frame in frames(seen, times))
@@ -61,7 +61,7 @@ def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_on_a_whole_network(
 ):
     overlaps = []
     for seed in range(101, 131):
-        seen, scene = run(seed, 3 + seed % 5 if up_to_seven else None), RingScene()
+        seen, scene = run(seed, 3 + seed % 5 if up_to_seven else None), RingPictures()
         for frame in frames(seen, sorted(Random(seed).sample(range(seen.time_us), 40))):
             boxes = [sign.box for sign in scene.picture(frame, size).tokens]
             if boxes and not frame.state.setting.network.cuts:
@@ -74,10 +74,10 @@ def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_on_a_whole_network(
 @pytest.mark.parametrize("start", ["", "requests every 9ms", "partition S1 S2"])
 def test_the_places_do_not_depend_on_the_way_to_a_moment(start):
     actions = "timeout S1\ntimeout S3\nrun 2ms\nhold RequestVote S1 -> S2\ntimeout S4\nrun 400ms"
-    seen, scene = played(f"cluster 5 seed=2\n{start}\n{actions}").world, RingScene()
+    seen, scene = played(f"cluster 5 seed=2\n{start}\n{actions}").world, RingPictures()
     times = [*range(0, 24_000, 4_000), *range(400_000, 380_000, -4_000), 15_000, 9_000]
     for frame in frames(seen, times):
-        assert places(scene.picture(frame, RING)) == places(RingScene().picture(frame, RING))
+        assert places(scene.picture(frame, RING)) == places(RingPictures().picture(frame, RING))
 
 
 @pytest.mark.slow
@@ -90,12 +90,12 @@ def test_no_token_jumps_in_traffic_that_never_rests():
 
 def test_a_short_lane_has_room_for_a_request_and_a_response():
     for frame in frames(contested(728), range(10_000, 20_000, 2_000)):
-        tokens = RingScene().picture(frame, (240.0, 395.0)).tokens
+        tokens = RingPictures().picture(frame, (240.0, 395.0)).tokens
         assert not any(one.box.touches(other.box) for one, other in combinations(tokens, 2))
 
 
 def test_pausing_moves_no_token():
-    scene = RingScene()
+    scene = RingPictures()
     for frame in frames(contested(5), range(0, 30_000, 3_000)):
         playing = scene.picture(attrs.evolve(frame, is_still=False), RING)
         assert scene.picture(frame, RING).messages == playing.messages
@@ -110,7 +110,7 @@ def test_no_token_jumps_while_it_flies(start, direction):
 
 
 def test_holding_a_message_moves_no_token():
-    seen, scene = played("cluster 5 seed=1\ntimeout S1\ntimeout S2\nrun 7ms").world, RingScene()
+    seen, scene = played("cluster 5 seed=1\ntimeout S1\ntimeout S2\nrun 7ms").world, RingPictures()
     before = places(scene.picture(frame_at(now(seen)), RING))
     do(seen, "hold RequestVote S1 -> S3")
     after = scene.picture(frame_at(now(seen)), RING)
@@ -119,7 +119,7 @@ def test_holding_a_message_moves_no_token():
 
 
 def test_a_message_keeps_its_form_from_start_to_end():
-    scene, faces = RingScene(), {}
+    scene, faces = RingPictures(), {}
     for moment in every_moment(contested(5)):
         for sign in scene.picture(frame_at(moment), RING).messages:
             assert faces.setdefault(sign.id, sign.face) == sign.face
@@ -129,7 +129,7 @@ def test_the_cross_of_a_lost_message_keeps_clear_of_a_token_on_its_lane():
     votes = "cluster 3 seed=1\ntimeout S1\ntimeout S1\nrun 5ms\ndrop RequestVote S1 -> S2"
     seen, crosses = played(votes).world, 0
     for moment in every_moment(seen):
-        picture = RingScene().picture(frame_at(moment, subject=subject_of(moment)), RING)
+        picture = RingPictures().picture(frame_at(moment, subject=subject_of(moment)), RING)
         if loss := picture.loss:
             crosses += 1
             for token in picture.tokens:

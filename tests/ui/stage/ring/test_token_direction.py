@@ -5,8 +5,8 @@ from itertools import pairwise
 import pytest
 from msgspec.structs import replace
 
-from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.token_courses import continued, with_courses
+from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import played
 from tests.ui.worlds import frame_at, now
 
@@ -14,7 +14,7 @@ from tests.ui.worlds import frame_at, now
 def ways_after(actions):
     """Return the undisturbed trajectories of the tokens in a narrow ring, and the time."""
     seen = played(actions).world
-    tokens = RingScene().picture(frame_at(now(seen)), (240.0, 395.0)).tokens
+    tokens = RingPictures().picture(frame_at(now(seen)), (240.0, 395.0)).tokens
     return [replace(token.way, course=()) for token in tokens], seen.time_us
 
 

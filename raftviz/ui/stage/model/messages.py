@@ -1,0 +1,125 @@
+"""What the ring shows of one message: its kind, its words and its progress.
+
+A crowded ring has no room for words. Its messages get none, which saves most of the work.
+"""
+
+from typing import NamedTuple
+
+import msgspec
+
+from raftviz.core.explain.message_words import DECIDING_FIELDS, MessageWords, stage_words
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.raft.addresses import Address
+from raftviz.raft.messages import message_name
+from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
+from raftviz.ui.stage.model.state import StageState
+
+UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
+"""The shapes of messages whose deciding field a recording lacks."""
+
+ROUTINE_SHAPES = frozenset({"dot", "accepted"})
+"""Without words, messages of these shapes count as heartbeats."""
+
+
+class MessageState(msgspec.Struct, frozen=True, gc=False, eq=False):
+    """A message that has made ``progress`` from 0 to 1 at ``since_us``, and gains ``rate`` per microsecond.
+
+    A tag names its term. The last three fields describe its past, on which the course of its token depends.
+    """
+
+    id: int
+    link: tuple[Address, Address]
+    shape: Shape
+    term: int
+    words: MessageWords | None
+    has_tag: bool
+    is_held: bool
+    is_cut: bool
+    since_us: int
+    progress: float
+    rate: float
+    burst: int | None = None
+    """The number of events before its burst, if it belongs to one."""
+    before_hold: "MessageState | None" = None
+    tagged_us: int | None = None
+    """The time at which it got its tag, if it was sent without one."""
+
+
+class LostMessage(NamedTuple):
+    """A message with the time and the description of its loss."""
+
+    message: MessageState
+    time_us: int
+    about: str
+
+
+def shown_term(host: Host) -> int:
+    """Return the term of a server, also if it has crashed. Return 0 if the term is unknown."""
+    server = host.disk.durable if host.status is CRASHED else host.server
+    return 0 if "current_term" in host.unknown else server.current_term
+
+
+def has_tag(state: StageState, flight: Flight, receiver: Host | None) -> bool:
+    """On a stage with terms, return whether a token names its term, because its receiver has a higher one.
+
+    If a student decides about the message, it always names its term. Otherwise, the tag would be a hint.
+    """
+    term = getattr(flight.message, "term", 0)
+    if not term or receiver is None or "term" in flight.unknown:
+        return False
+    return bool(state.moment.secrecy.viewpoint) or term < shown_term(receiver)
+
+
+def message_state(
+    state: StageState, flight: Flight, receiver: Host | None = None, *, has_words: bool
+) -> MessageState:
+    """Return what the ring shows of a message. Without the state of its ``receiver``, it has no tag."""
+    shape, is_held = shape_of(flight.message), type(flight) is HeldFlight
+    if flight.unknown & DECIDING_FIELDS:
+        shape = UNKNOWN_REQUEST if shape in REQUESTS else UNKNOWN_RESPONSE
+    words, is_tagged = None, False
+    if has_words:
+        has_terms = "terms" in state.details
+        words = stage_words(state.moment, flight, has_terms=has_terms)
+        is_tagged = has_terms and has_tag(state, flight, receiver)
+    sent = flight.caught if isinstance(flight, HeldFlight) else flight
+    link, scale = (flight.source, flight.target), 1.0
+    # A cut lane ends at the barrier, which the message reaches when it is lost.
+    is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)
+    if is_cut and sent.lost_us is not None:
+        scale = 1 / max(0.01, sent.position(sent.lost_us))
+    term = 0 if "term" in flight.unknown else getattr(flight.message, "term", 0)
+    since = flight.since_us if flight.since_us >= 0 else flight.sent_us
+    span = flight.arrives_us - since
+    rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0
+    motion = since, scale * (flight.progress if span > 0 else 1.0), scale * rate
+    return MessageState(flight.id, link, shape, term, words, is_tagged, is_held, is_cut, *motion)
+
+
+def shown_messages(state: StageState, messages: list[MessageState]) -> list[MessageState]:
+    """Return the messages, without heartbeats if a lesson hides them."""
+    if "heartbeats" in state.details:
+        return messages
+    return [message for message in messages if not _is_routine(message)]
+
+
+def _is_routine(message: MessageState) -> bool:
+    return message.words.is_routine if message.words else message.shape in ROUTINE_SHAPES
+
+
+def lost_message(state: StageState, number: int, *, has_words: bool) -> LostMessage | None:
+    """Return the message that was lost in the event with this index, or None."""
+    moment = state.moment
+    record = moment.branch[number] if 0 <= number < moment.count else None
+    if record is None or type(record.event) is not Lost or record.event.why == "untold":
+        return None
+    flight, cluster = record.event.flight, state.cluster
+    if not {flight.source, flight.target} <= {*cluster.hosts, *cluster.clients}:
+        return None
+    for message in shown_messages(state, [message_state(state, flight, has_words=has_words)]):
+        source, target = map(moment.naming.name, message.link)
+        about = f"Lost: {message_name(flight.message)} from {source} to {target}"
+        return LostMessage(message, record.time_us, about)
+    return None

@@ -1,0 +1,145 @@
+"""What the ring shows besides its messages, as plain values from which all hidden details are removed."""
+
+from collections.abc import Collection, Iterator
+from itertools import permutations
+from typing import Literal, NamedTuple
+
+from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.sim.links.partition import Groups
+from raftviz.raft.addresses import Address
+from raftviz.ui.base.theme.theme import Stripes
+from raftviz.ui.stage.model.clients import ClientState
+from raftviz.ui.stage.model.ring_order import Order, Regrouping
+from raftviz.ui.stage.model.servers import ServerState, Timer, timer_of
+from raftviz.ui.stage.model.sides import SideState
+from raftviz.ui.stage.model.state import RingOutline, StageState
+from raftviz.ui.stage.model.tallies import Tally
+
+_SLOW = 2
+"""A link is slow if its fastest message takes this many times as long as the slowest on usual links."""
+
+_MOST_CLIENTS = 3
+
+
+class RingOccupants(NamedTuple):
+    """All that needs a place in the ring. The layout depends only on this and on the size.
+
+    The ring is torn between the ``groups``. An ``outline`` fixes the places for several states.
+    """
+
+    servers: tuple[int, ...]
+    clients: tuple[ClientState, ...]
+    groups: Groups
+    order: Order
+    bug_words: tuple[str, ...]
+    labels: tuple[tuple[int, str], ...]
+    outline: RingOutline | None
+
+
+class FaultyLink(NamedTuple):
+    """A link that is cut or slow."""
+
+    source: Address
+    target: Address
+    kind: Literal["cut", "slow"]
+    is_one_way: bool
+
+
+class RingState(NamedTuple):
+    """What the ring shows between two events. Each server has an item in ``timers``.
+
+    A student decides or has decided for the ``own_server``, unless it is 0. Each side has the number of its tint.
+    """
+
+    occupants: RingOccupants
+    servers: tuple[ServerState, ...]
+    timers: tuple[Timer | None, ...]
+    own_server: int
+    stripes: Stripes
+    clients: tuple[ClientState, ...]
+    sides: tuple[tuple[SideState, int], ...]
+    regrouping: Regrouping | None
+    links: tuple[FaultyLink, ...]
+    tallies: tuple[Tally, ...]
+    majorities: Argument | None
+    subject: SentenceSubject
+
+
+def ring_occupants(state: StageState) -> RingOccupants:
+    """Return all that needs a place in the ring. An outline without room for the badge does not apply."""
+    setting, outline = state.setting, state.outline
+    return RingOccupants(
+        tuple(state.cluster.hosts),
+        state.clients,
+        setting.ring_groups,
+        setting.order,
+        setting.bug_words,
+        state.moment.staging.labels,
+        outline if outline and (outline.badge or not setting.bug_words) else None,
+    )
+
+
+def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> RingState:
+    """Return what the ring shows while a sentence has this subject."""
+    setting, details, argument = state.setting, state.details, subject.argument
+    return RingState(
+        ring_occupants(state),
+        state.servers,
+        tuple([timer_of(host, details) for host in state.cluster.hosts.values()]),
+        _own_server(state),
+        state.stripes,
+        shown_clients(state, subject.actors),
+        tuple([(side, setting.side_number(side.servers[0])) for side in state.sides]),
+        setting.regrouping,
+        tuple(_faulty_links(state)),
+        state.tallies,
+        argument if argument and argument.holds_in(state.cluster) else None,
+        subject,
+    )
+
+
+def _own_server(state: StageState) -> int:
+    viewpoint = state.moment.secrecy.viewpoint
+    return viewpoint.server if viewpoint else state.moment.staging.own_server
+
+
+def shown_clients(
+    state: StageState, named: Collection[Address] | None = None
+) -> tuple[ClientState, ...]:
+    """Return the clients, except idle ones.
+
+    After a student's decision, a crowded row shows only the harmed clients, the ``named`` ones, and those
+    with a message in flight.
+    """
+    shown = [client for client in state.clients if client.is_broken or not client.is_idle]
+    if named is None or len(state.clients) <= _MOST_CLIENTS or not _own_server(state):
+        return tuple(shown)
+    flights = state.cluster.flights.values()
+    ends = (end for flight in flights for end in (flight.source, flight.target))
+    named = {*named, *ends, *(receipt.command.client for receipt in state.harm.receipts)}
+    return tuple([client for client in shown if client.is_broken or client.id in named])
+
+
+def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
+    """Yield the links that are cut or slow, except those between two sides."""
+    network, groups = state.setting.network, state.setting.ring_groups
+    if not (network.cuts or network.own_qualities or (network.groups and not groups)):
+        return
+
+    def kind_of(source: Address, target: Address) -> Literal["cut", "slow"] | None:
+        if network.is_cut(source, target):
+            return "cut"
+        own, usual = network.quality_of(source, target), network.quality
+        if own.loss >= 1 > usual.loss:
+            return "cut"
+        return "slow" if own.latency_us[0] > _SLOW * usual.latency_us[1] else None
+
+    for source, target in permutations((*state.cluster.hosts, *state.cluster.clients), 2):
+        if not (kind := kind_of(source, target)) or max(source, target) < 0:
+            continue
+        if target > 0 and any(source in group and target not in group for group in groups):
+            continue
+        is_one_way = kind != kind_of(target, source)
+        if is_one_way or source < target:
+            yield FaultyLink(source, target, kind, is_one_way)

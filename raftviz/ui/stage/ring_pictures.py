@@ -1,0 +1,62 @@
+"""Asks the model what the ring shows in a frame, and passes these plain values to the ring's scene."""
+
+import attrs
+
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.messages import lost_message
+from raftviz.ui.stage.model.ring import ring_occupants, ring_state
+from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.traffic import TrafficTracker
+from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
+from raftviz.ui.stage.ring.scene import RingScene
+from raftviz.ui.stage.ring.signs import layout_of
+from raftviz.ui.stage.ring.tally_layout import tally_signs
+from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
+
+
+def cluster_picture(
+    frame: StageFrame, size: tuple[float, float], text_scale: float = 1.0, marks: Marks = NO_MARKS
+) -> ClusterPicture:
+    """Return the cluster diagram for a single frame. ``size`` is in logical pixels."""
+    return RingPictures().picture(frame, size, text_scale, marks)
+
+
+class RingPictures:
+    """Calculates the diagrams of successive frames, and keeps the parts that stay the same."""
+
+    def __init__(self) -> None:
+        self._of: tuple[object, ...] = ()
+        self._tracker, self._planner = TrafficTracker(), TrajectoryPlanner()
+
+    def picture(
+        self,
+        frame: StageFrame,
+        size: tuple[float, float],
+        text_scale: float = 1.0,
+        marks: Marks = NO_MARKS,
+        *,
+        reduced_motion: bool = False,
+    ) -> ClusterPicture:
+        """Return the cluster diagram for a frame."""
+        of = (frame.state, size, text_scale, frame.subject, frame.is_still, marks)
+        if of != self._of:
+            ring = ring_state(frame.state, frame.subject)
+            plan = layout_of(ring.occupants, size, text_scale)
+            traffic = self._tracker.traffic(frame.state, has_words=plan.has_labels)
+            ways = self._planner.ways(plan, traffic)
+            lost = lost_message(frame.state, frame.subject.number, has_words=plan.has_labels)
+            self._scene = RingScene(plan, ring, ways, lost, marks, is_still=frame.is_still)
+            self._of = of
+        return self._scene.picture(frame.time_us, frame.clock, reduced_motion=reduced_motion)
+
+
+def beside_ring(
+    state: StageState, size: tuple[float, float], text_scale: float = 1.0
+) -> StageState:
+    """Return the state for cards beside a ring of this size. They do not repeat the names in its tallies."""
+    if not (state.tallies and size[0]):
+        return state
+    plan = layout_of(ring_occupants(state), size, text_scale)
+    signs = tally_signs(plan, state.tallies, state.servers)
+    named = {sign.tally.server: sign.tally.label for sign in signs if sign.form.has_names}
+    return attrs.evolve(state, named_tallies=named) if named else state
