@@ -18,6 +18,7 @@ from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.field_text import entry_words
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
@@ -26,7 +27,6 @@ from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.logs.widget import LogsView
-from raftviz.ui.stage.logs.words import entry_words
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import REST_MS, MotionClock
 from raftviz.ui.stage.ring.widget import ClusterCanvas

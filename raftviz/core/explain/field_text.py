@@ -22,7 +22,7 @@ from raftviz.core.sim.server_fields import CLIENT_FIELDS, NETWORK_FIELDS, SERVER
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Entry, Log
-from raftviz.raft.sentences import Text, say
+from raftviz.raft.sentences import Phrase, Text, say
 from raftviz.raft.server import PartialSnapshot, ReplicationWindow, Snapshot
 from raftviz.raft.state_machine import Replica, command_words
 from raftviz.system.plurals import counted
@@ -169,3 +169,10 @@ _WORDS: dict[type, Callable[[Any], Text]] = {
     LinkQuality: _quality_words,
     bytes: lambda data: counted(len(data), "byte"),
 }
+
+
+def entry_words(entry: Entry, naming: Naming) -> Phrase:
+    """Describe a log entry in a few words, without its index."""
+    changes = "" if entry.configuration is None else "members "
+    words = command_words(entry.text) if entry.command is not None else entry.text_in(naming)
+    return say("[<term> {term}, ]{changes}{words}", term=entry.term, changes=changes, words=words)

@@ -102,6 +102,12 @@ class Secrecy:
         return "terms" in self.details and not self.hides_terms
 
     @property
+    def shows_own_commits(self) -> bool:
+        """Whether a deciding server sees its commit index. A vote does not depend on it."""
+        viewpoint = self.viewpoint
+        return viewpoint is not None and viewpoint.decision != "vote" and "commits" in self.details
+
+    @property
     def shows_saving(self) -> bool:
         """Whether the stage tells what is not on disk yet. Until a lesson has introduced commits, it does not."""
         is_usual = "commits" in self.details and "disks" not in self.withheld and not self.viewpoint

@@ -287,6 +287,7 @@ class Stage(QWidget):
         slide = self._slide
         share = slide.logs_share(*size) if slide else self.logs_share
         areas = stage_layout(size, scale, logs_share=share)
+        self.logs.set_in_view(in_view=self._has_logs)
         if not self._has_logs:
             ring = areas.ring if slide and slide.has_cards else Box(0, 0, *areas.size)
             areas = StageLayout(ring, areas.logs._replace(x=self.width()))

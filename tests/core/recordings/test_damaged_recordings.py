@@ -15,7 +15,6 @@ from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.properties.properties import Violation
 from raftviz.core.recordings.schema import ROLES
 from raftviz.core.session.selection import (
@@ -43,7 +42,8 @@ from raftviz.ui.panels.clients.model import Operations, verdict_words
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
+from raftviz.ui.stage.model.tooltips import item_details, item_lines
+from raftviz.ui.stage.ring.screen_reader_text import described_signs, ring_text
 from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
 from raftviz.ui.stage.timeline.scene import timeline_picture
@@ -146,9 +146,10 @@ def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
 def show_moment(moment: Moment) -> None:
     """Show one moment in all views."""
     state = moment.state
-    picture = cluster_picture(still_frame(moment), (900.0, 700.0))
-    things = accessible_things(moment, moment.time_us, picture, print, print)
-    assert all(thing.name for thing in things)
+    frame = still_frame(moment)
+    picture = cluster_picture(frame, (900.0, 700.0))
+    signs = described_signs(picture, lambda picked: item_details(frame.state, 0, picked))
+    assert all(words.partition("\n")[0] for _, words in signs)
     assert all(all_words(moment))
     things: list[Picked | None] = [None, PickedLink(1, 2)]
     things += [PickedServer(server) for server in state.hosts]
@@ -160,8 +161,8 @@ def show_moment(moment: Moment) -> None:
         things += [PickedMessage(ended.id)] if isinstance(ended, Flight) else []
     for thing in things:
         assert as_text(inspect(moment, thing)).title
-        assert thing is None or isinstance(item_lines(moment, moment.time_us, thing), str)
-    assert str(summary(moment))
+        assert thing is None or isinstance(item_lines(frame.state, moment.time_us, thing), str)
+    assert ring_text(picture, frame.state.servers, moment.naming)
 
 
 def read_or_reject(data: bytes) -> None:

@@ -10,7 +10,6 @@ from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.report import host_line
@@ -19,11 +18,13 @@ from raftviz.core.sim.history import Moment, Recording
 from raftviz.core.sim.host import Host
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.tooltips import item_lines
 from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.as_text import as_text
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played
+from tests.ui.stage.descriptions import summary
 from tests.ui.stage.logs.tables import all_words
 
 RUN = """cluster 4 seed=3 members=3 pre_vote=on
@@ -79,8 +80,9 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             all_words(moment),
             as_text(build_page(causality, moment, selection.PickedEvent(number), [])),
         ]
+        stage = stage_state(moment)
         for link in picked:
-            shown += [as_text(inspect(moment, link)), item_lines(moment, record.time_us, link)]
+            shown += [as_text(inspect(moment, link)), item_lines(stage, record.time_us, link)]
         yield repr(shown)
 
 

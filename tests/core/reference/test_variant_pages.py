@@ -7,7 +7,6 @@ from raftviz.core.explain.bug_text import title_of
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.field_text import field_words, value_words, whose_words
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.tooltips import rules_lines
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES as BOOK
 from raftviz.core.reference.variant_pages import (
@@ -28,10 +27,11 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.catalog import all_lessons
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.model.tooltips import rules_lines
 from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do
+from tests.ui.stage.descriptions import summary
 
 SIZE = (1000.0, 600.0)
 each_variant = pytest.mark.parametrize("name", VARIANTS)

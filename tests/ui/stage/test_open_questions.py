@@ -8,10 +8,8 @@ import attrs
 import pytest
 
 from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.subject import subject_of
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
@@ -34,16 +32,17 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.pieces import BracketLook, OutlineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
+from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.model.tooltips import item_lines
 from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.session.sample_runs import shipped as played
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.teaching.lessons.sample_lessons import start_lesson, watching
+from tests.ui.stage.descriptions import cell_words, row_words, summary
 from tests.ui.teaching.share.pages import block_of, write_page
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "qapp")]
@@ -151,7 +150,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     yield from filter(COUNT.search, lines)
     texts += lines
     texts += [moment_headline(other_moment, violations).sentence for other_moment in (told, moment)]
-    texts += [str(summary(moment)), table_words(state, table)]
+    texts += [str(summary(moment)), table_words(table)]
     if (
         not moment.secrecy.viewpoint
     ):  # A deciding server has an outline, and knows its own commit index.
@@ -178,8 +177,8 @@ def tooltips(moment: Moment) -> list[str]:
         *map(PickedClient, cluster.clients),
         *map(PickedMessage, cluster.flights),
     ]
-    rows = [shown_text(str(row_words(state, row)), moment) for row in table.rows]
-    return [*rows, *(item_lines(moment, moment.time_us, item) for item in picked)]
+    rows = [row_words(state, row, table) for row in table.rows]
+    return [*rows, *(item_lines(state, moment.time_us, item) for item in picked)]
 
 
 def run_conclusions(run: LessonRun) -> list[object]:

@@ -13,14 +13,13 @@ from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.painter import Painter
-from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
+from tests.ui.stage.descriptions import row_words, summary
 from tests.ui.teaching.share.pages import everything_in, write_page
 
 DECISION = "```{do}\nreach S1 -> S2\n```\n```{decide}\nmessage: RequestVote S1 -> S2\n```\n"

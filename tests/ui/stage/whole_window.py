@@ -8,7 +8,6 @@ from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.point import event_point
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.explain.vote_states import votes_for
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session import selection
@@ -18,6 +17,8 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.history.deciding_rule import rule_html
 from raftviz.ui.panels.history.why_commands import open_history
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.tooltips import item_lines
 
 DRAWER = PanelId.STATE_MACHINES, PanelId.CLIENTS, PanelId.TIMELINE, PanelId.PLOTS
 
@@ -47,8 +48,9 @@ def explain_everything(moment, causality, violations):
     """Calculate the tooltip, *Selection* and *Why?* for each selectable item, and for each violation."""
     inspect(moment, None)
     subjects = dict.fromkeys(map(selection.PickedViolation, range(len(violations))))
+    stage = stage_state(moment)
     for picked in selectable(moment):
-        item_lines(moment, moment.time_us, picked)
+        item_lines(stage, moment.time_us, picked)
         inspect(moment, picked)
         subject = subject_at(moment, picked)
         if isinstance(subject, selection.PickedEvent):

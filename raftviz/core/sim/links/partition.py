@@ -9,7 +9,6 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.members import Members, members_of
@@ -101,12 +100,6 @@ def side_members(
         members = members_of([hosts[server] for server in group], initial)
         found |= dict.fromkeys(group, members)
     return found
-
-
-def side_members_at(moment: Moment) -> dict[int, Members]:
-    """For each server, return the configuration that its side uses at ``moment``."""
-    state, initial = moment.state, moment.history.settings.cluster.configuration
-    return side_members(state.hosts, state.network, initial)
 
 
 def separate_groups(servers: tuple[int, ...], network: Network) -> tuple[frozenset[int], ...]:

@@ -1,9 +1,7 @@
-"""Compares entries with the committed entries and with the harm."""
+"""Finds the tiles and the gaps that the harm makes red."""
 
 import msgspec
 
-from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.raft.log import Entry, Log
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 
@@ -33,17 +31,3 @@ def tile_marks(table: LogsTable) -> list[TileMarks]:
         )
         for row in table.rows
     ]
-
-
-def has_rival(log: Log, committed: Entry) -> bool:
-    """Return whether a log has another entry at the index of a committed entry."""
-    if not log.snapshot_index < committed.index <= log.last_index:
-        return False
-    entry = log[committed.index]
-    if entry is committed or not entry.term:
-        return False
-    if entry.term != committed.term:
-        return True
-    return (
-        UNKNOWN_COMMAND not in (entry.command, committed.command) and entry.text != committed.text
-    )

@@ -15,7 +15,6 @@ from PySide6.QtGui import (
 )
 
 from raftviz.core.analysis.answers import PositionAnswers
-from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import (
     Picked,
@@ -27,7 +26,6 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.actions.types import Action, Elect
 from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Log
-from raftviz.raft.sentences import joined
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
@@ -48,11 +46,12 @@ from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
 from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
-from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
+from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.figures import with_all_servers
 from raftviz.ui.stage.model.cards.moves import CardMoves
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBuilder, logs_table
+from raftviz.ui.stage.model.cards.tooltips import card_details, cell_details, copies_words
 from raftviz.ui.stage.model.frame import StageFrame
 
 
@@ -100,6 +99,7 @@ class LogsView(PaintedArea):
         self._arranged: list[Piece] = []
         self._arranged_of: tuple[object, ...] = ()
         self._frame: StageFrame | None = None
+        self._is_in_view = True
         self._picked: Picked | None = None
         self._highlights: dict[str, frozenset[Picked]] = {}
         self._follows = True
@@ -146,7 +146,17 @@ class LogsView(PaintedArea):
             self._offer_moves(self.table)
             if self.moves.pieces() != self._buttons:
                 self._repaint()
-        if (words := table_words(frame.state, self.table)) != self.accessibleDescription():
+        self._describe()
+
+    def set_in_view(self, *, in_view: bool) -> None:
+        """Set whether the stage shows the cards. If it does not, screen readers get nothing from them."""
+        if in_view != self._is_in_view:
+            self._is_in_view = in_view
+            self._describe()
+
+    def _describe(self) -> None:
+        words = table_words(self.table) if self.table and self._is_in_view else ""
+        if words != self.accessibleDescription():
             self.setAccessibleDescription(words)
 
     def set_editing(self, *, editing: bool) -> None:
@@ -520,18 +530,18 @@ class LogsView(PaintedArea):
     def accessible_things(self) -> list[Thing]:
         """Return the visible servers and entries for screen readers."""
         table, grid, frame = self.table, self._grid, self._frame
-        if table is None or grid is None or frame is None:
+        if table is None or grid is None or frame is None or not self._is_in_view:
             return []
-        plain, things = partial(shown_text, moment=frame.state.moment), []
+        things = []
         for at in grid.places.visible:
             row = table.rows[at]
             pick = partial(self._pick, PickedServer(row.server))
-            about = plain(row_words(frame.state, row))
+            about = row_words(table, row, card_details(frame.state, row))
             thing = Thing((row.server, 0), about, grid.head(at), pick)
             things.append(self.answers.thing(thing, PickedServer(row.server)))
             for index in grid.indexes:
-                words, box = plain(cell_words(frame.state, table, row, index)), grid.cell(index, at)
-                if words and box:
+                words = cell_words(table, row, index, cell_details(frame.state, row, index))
+                if words and (box := grid.cell(index, at)):
                     item = self._item(row, index)
                     words, role = f"{row.head.name}: {words}", QAccessible.Role.Cell
                     thing = Thing(
@@ -554,15 +564,16 @@ class LogsView(PaintedArea):
         column = next(
             (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
         )
+        row = None if at is None else table.rows[at]
         if column is None:
-            words = row_words(state, table.rows[at]) if at is not None else ""
-        elif at is None:
-            words = joined("\n", copies_words(table, column.first, state.moment.naming))
-        elif column.is_fold and column.first > table.rows[at].body.log.snapshot_index:
+            words = row_words(table, row, card_details(state, row)) if row else ""
+        elif row is None:
+            words = "\n".join(copies_words(state, column.first))
+        elif column.is_fold and column.first > row.body.log.snapshot_index:
             words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
         else:
-            words = cell_words(state, table, table.rows[at], column.first)
-        return self.answers.words(self.picked_at(position), shown_text(words, state.moment))
+            words = cell_words(table, row, column.first, cell_details(state, row, column.first))
+        return self.answers.words(self.picked_at(position), words)
 
 
 def _key_of(picked: Picked) -> tuple[int | None, int]:

@@ -38,6 +38,7 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
     - ``election``: how the server became the leader, if this happened a moment ago.
     - ``is_seen``: False if a student decides for another server, and does not know the role of this one.
     - ``label``: what an author calls the server, such as "the voter".
+    - ``has_role``: False if the server looks like a follower only because its role is hidden or unknown.
     """
 
     id: int
@@ -51,13 +52,16 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
     election: WonElection | None = None
     is_seen: bool = True
     label: str = ""
+    has_role: bool = True
 
     @property
     def words(self) -> str:
         """The label, the role or the status, and the term, such as “leader, term 2”."""
-        state = (self.word or self.role) if self.is_seen else "state unknown"
-        state = f"{self.label}, {state}" if self.label else state
-        return f"{state}, term {self.term_text}" if self.term_text else state
+        if not self.is_seen:
+            return ", ".join(filter(None, (self.label, "state unknown")))
+        role = self.role if self.has_role and self.word in {"", "paused"} else ""
+        term = f"term {self.term_text}" if self.term_text else ""
+        return ", ".join(filter(None, (self.label, role, self.word, term)))
 
 
 class Surroundings(msgspec.Struct, frozen=True, gc=False):
@@ -93,6 +97,7 @@ def server_state(moment: Moment, host: Host, around: Surroundings) -> ServerStat
         server.id in around.harm.servers,
         _election(moment, server) if role == "leader" else None,
         label=moment.staging.label_of(server.id),
+        has_role=has_role and "role" not in unknown,
     )
 
 

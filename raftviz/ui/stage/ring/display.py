@@ -45,6 +45,7 @@ class RingDisplay(QWidget):
         self._text_scale = 1.0
         self._picture: ClusterPicture | None = None
         self._painter: Painter | None = None
+        self._described: object = None
         self.answers = PictureInput(self, (PickedServer, PickedMessage), self._show_answers)
         self.planner = PartitionPlanner(self)
         self.planner.changed.connect(self._renew)
@@ -57,10 +58,20 @@ class RingDisplay(QWidget):
         before, self._frame, self._moment = self._frame, frame, moment
         if before is None or before.state is not frame.state:
             self.planner.show_moment(moment)
-            words = summary(moment, frame.state.sides)
+        self._renew()
+        if frame.is_still:  # During playback, the next painting does this.
+            self._describe()
+
+    def _describe(self) -> None:
+        frame, picture = self._frame, self.picture
+        if frame is None or picture is None:
+            return
+        basis = frame.state, frame.subject, picture.plan
+        if basis != self._described:
+            self._described = basis
+            words = summary(picture, frame.state.servers, frame.state.moment.naming)
             if words != self.accessibleDescription():
                 self.setAccessibleDescription(words)
-        self._renew()
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
@@ -159,6 +170,7 @@ class RingDisplay(QWidget):
                 self._marks,
                 reduced_motion=self._reduced_motion,
             )
+            self._describe()
         return self._picture
 
     def picked_at(self, where: QPointF) -> Picked | None:

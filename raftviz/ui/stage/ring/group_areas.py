@@ -53,6 +53,8 @@ class GroupsSign:
     font: float
     rim: float
     """The radius of the untinted disc behind each member, which sets it off from an area of its own color."""
+    members: tuple[tuple[str, frozenset[int]], ...] = ()
+    """The name and the servers of each area."""
 
 
 @lru_cache(maxsize=16)
@@ -79,7 +81,8 @@ def groups_sign(
         boxes = _places(plan, servers, half, taken)
         if found := min(boxes, default=None):
             names.append((text, found[1], term))
-    return GroupsSign(areas, tuple(names), font, plan.radius + 2)
+    members = tuple((group.name, group.servers) for group in groups)
+    return GroupsSign(areas, tuple(names), font, plan.radius + 2, members)
 
 
 def _area(plan: RingLayout, servers: frozenset[int], radius: float, term: int) -> GroupArea:

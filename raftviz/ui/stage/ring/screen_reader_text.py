@@ -1,145 +1,109 @@
-"""Describes the cluster diagram to screen readers, with the actions for each object."""
+"""Describes the cluster diagram to screen readers, from the values that are painted."""
 
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Callable, Iterator, Sequence
 
-from raftviz.core.explain.bug_text import bug_sentence
-from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
-from raftviz.core.offers.listing import offers_for
-from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import Picked
-from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Status
-from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.core.sim.links.partition import side_members_at
-from raftviz.core.sim.members import role_in_cluster
 from raftviz.raft.addresses import Naming
-from raftviz.raft.messages import message_name
-from raftviz.raft.sentences import Text, joined, say
-from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
-from raftviz.ui.base.qt.accessibility import Thing
-from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.model.sides import SideState
+from raftviz.ui.stage.model.servers import ServerState
+from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.symbol_data import Sign
+
+_PREDICATES = {
+    "crashed": ("has crashed", "have crashed"),
+    "stopped": ("has stopped", "have stopped"),
+    "paused": ("is paused", "are paused"),
+    "candidate": ("is a candidate", "are candidates"),
+    "pre-candidate": ("is a pre-candidate", "are pre-candidates"),
+    "learner": ("is a learner", "are learners"),
+    "not a member": ("is not a member", "are not members"),
+    "state unknown": ("has an unknown state", "have an unknown state"),
+    "role unknown": ("has an unknown role", "have an unknown role"),
+}
+"""For each word on a disc: what a sentence says about one server, and about several."""
 
 
-def summary(moment: Moment, sides: tuple[SideState, ...] = ()) -> str:
-    """Return the state of the cluster in a few sentences, for screen readers."""
-    hosts = moment.state.hosts.values()
-    labels = [words for host in hosts for words in _label_words(moment, host.id)]
-    if viewpoint := moment.secrecy.viewpoint:
-        you = f"You are {moment.naming.name(viewpoint.server)}, and see only what it knows."
-        roles = " ".join((you, *labels))
-        return f"{counted(len(hosts), 'server')}. {roles} {moment_headline(moment, ()).sentence}"
-    parts: list[Text] = [
-        say("{count} <servers>." if len(hosts) > 1 else "{count} server.", count=len(hosts))
-    ]
+def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Naming) -> str:
+    """Describe the diagram in a few sentences, without its messages and tallies."""
+    parts = [counted(len(servers), "server"), *_server_sentences(servers, naming)]
     parts += [
-        say(
-            "{server} is the leader[ of <term> {term}].",
-            server=moment.naming.mention(host.id),
-            term=host.server.current_term,
-        )
-        for host in hosts
-        if host.is_up and role_name(host.server) == "leader" and "current_term" not in host.unknown
+        f"The side of {naming.names(sign.servers)}: {sign.side.words}" for sign in picture.sides
     ]
-    parts += *labels, *_state_words(moment)
-    for side in sides:
-        names = moment.naming.mentions(side.servers)
-        parts.append(say("The side of {names}: {words}.", names=names, words=side.words))
-    if moment.named_variants:
-        parts.append(bug_sentence(moment))
-    elif moment.hides_bug:
-        parts.append(HIDDEN_BUG)
-    return shown_text(joined(" ", parts), moment)
-
-
-def _label_words(moment: Moment, server: int) -> Iterator[str]:
-    """Yield a sentence with the author's label of a server, if it has one."""
-    if label := moment.staging.label_of(server):
-        yield f"{moment.naming.name(server)} has the label “{label}”."
-
-
-def _state_words(moment: Moment) -> Iterator[Text]:
-    """Yield sentences about servers that do not run or do not vote, and about changing members."""
-    hosts, sides = moment.state.hosts, side_members_at(moment)
-    initial = moment.history.settings.configuration
-    roles = {server: role_in_cluster(host.server, initial) for server, host in hosts.items()}
-    down = [server for server in hosts if hosts[server].status is Status.CRASHED]
-    stopped = [server for server in hosts if hosts[server].is_shut_down]
-    for those, singular, plural in (
-        ([server for server in down if server not in stopped], "has crashed", "have crashed"),
-        (stopped, "has stopped", "have stopped"),
-        ([s for s in hosts if hosts[s].status is Status.PAUSED], "is paused", "are paused"),
-        ([s for s in hosts if roles[s] == "learner"], "is a learner", "are learners"),
-        ([s for s in hosts if roles[s] == "not a member"], "is not a member", "are not members"),
-    ):
-        if those:
-            yield say(
-                "{those} {singular}.",
-                those=moment.naming.mentions(those),
-                singular=singular if len(those) == 1 else plural,
+    for link in picture.links:
+        if link.is_faulty:
+            source, target = naming.name(link.source), naming.name(link.target)
+            ends = (
+                f"from {source} to {target}" if link.one_way else f"between {source} and {target}"
             )
-    changes = [(side.old_voters, side.configuration.voters) for side in sides.values()]
-    for old, new in dict.fromkeys(changes):
-        if old:
-            yield say(
-                "The members change from {old} to {new}.",
-                old=moment.naming.mentions(old),
-                new=moment.naming.mentions(new),
-            )
+            parts.append(f"The link {ends} is {link.kind}")
+    for name, members in picture.groups.members if picture.groups else ():
+        parts.append(f"The area “{name}” contains {naming.names(members)}")
+    parts += [sign.client.words for sign in picture.clients]
+    if picture.loss:
+        parts.append(picture.loss.about)
+    if picture.rules:
+        parts.append(picture.rules.words)
+    return ". ".join(parts) + "."
 
 
-def accessible_things(
-    moment: Moment,
-    time_us: float,
-    picture: ClusterPicture,
-    pick: Callable[[Picked], None],
-    run: Callable[[Picked, Offer], None],
-) -> Iterator[Thing]:
-    """Describe all objects to screen readers: servers, clients, and then messages.
+def _server_sentences(servers: Sequence[ServerState], naming: Naming) -> Iterator[str]:
+    seen = [server for server in servers if server.is_seen]
+    if len(seen) < len(servers):
+        yield f"You are {seen[0].name}, and see only what it knows"
+    by_word: dict[str, list[int]] = {}
+    for server in servers:
+        if server.role == "leader":
+            term = f" of term {server.term_text}" if server.term_text.isdigit() else ""
+            yield f"{server.name} is the leader{term}"
+        if server.label:
+            yield f"{server.name} has the label “{server.label}”"
+        if server.is_broken:
+            yield f"{server.name} is marked red"
+        if server.word:
+            by_word.setdefault(server.word, []).append(server.id)
+    for word, those in by_word.items():
+        singular, plural = _PREDICATES[word]
+        yield f"{naming.names(those)} {singular if len(those) == 1 else plural}"
 
-    ``pick`` selects an object. ``run`` also takes one of its offers.
+
+def ring_text(picture: ClusterPicture, servers: Sequence[ServerState], naming: Naming) -> str:
+    """Describe the whole diagram, as the alternative text of an image."""
+    parts = [summary(picture, servers, naming)]
+    parts += [f"{server.name}: {server.words}." for server in servers if server.words]
+    parts += [
+        f"At {naming.name(sign.tally.server)}: {sign.tally.words}." for sign in picture.tallies
+    ]
+    for sign in picture.messages:
+        source, target = naming.name(sign.way.look.source), naming.name(sign.way.look.target)
+        parts.append(", ".join(_message_lines(sign, f"Message from {source} to {target}")) + ".")
+    if picture.fields:
+        parts.append(f"Fields of a message: {', '.join(picture.fields.lines)}.")
+    return " ".join(parts)
+
+
+def described_signs(
+    picture: ClusterPicture, details_of: Callable[[Picked], list[str]]
+) -> Iterator[tuple[Sign, str]]:
+    """Yield the servers, the clients, and then the messages, each with its painted words and its details.
+
+    The first detail of a message is its name.
     """
-
-    def thing(picked: Picked, words: str, box: Box) -> Thing:
-        offers = [] if moment.secrecy.viewpoint else possible(offers_for(moment, picked))
-        runs = {offer.label: partial(run, picked, offer) for offer in offers}
-        selected = picked == picture.selected
-        return Thing(picked, words, box, partial(pick, picked), runs, selected=selected)
-
-    state = moment.state
     for server in picture.servers:
-        lines = item_lines(moment, time_us, server.picked)
+        name = ", ".join(filter(None, (server.face.name, server.words)))
         tallies = [sign.tally.words for sign in picture.tallies if sign.tally.server == server.id]
-        labels = _label_words(moment, server.id)
-        yield thing(server.picked, "\n".join((lines, *labels, *tallies)), server.box)
+        yield server, "\n".join((name, *tallies, *details_of(server.picked)))
     for client in picture.clients:
-        yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
+        yield client, "\n".join((client.client.words, *details_of(client.picked)))
     for sign in sorted(picture.messages, key=lambda sign: sign.id):
-        _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-        name, look = _message_name(state.flights[sign.id], moment.naming), sign.way.look
-        says = (look.words.text, sign.face.words) if look.words and look.has_nose else ()
-        words = joined("\n", [name, *(f"“{text}”" for text in dict.fromkeys(says) if text), *rest])
-        yield thing(sign.picked, shown_text(words, moment), sign.box)
+        name, *fields = details_of(sign.picked)
+        yield sign, "\n".join((*_message_lines(sign, name), *fields))
 
 
-def _message_name(flight: Flight, naming: Naming) -> Text:
-    held = ", held" if isinstance(flight, HeldFlight) else ""
-    term = getattr(flight.message, "term", None)
-    in_term = "" if term is None else say("[, <term> {term}]", term=term)
-    ends = say(
-        "from {source} to {target}",
-        source=naming.mention(flight.source),
-        target=naming.mention(flight.target),
-    )
-    return say(
-        "{message_name} {ends}{in_term}{held}",
-        message_name=message_name(flight.message),
-        ends=ends,
-        in_term=in_term,
-        held=held,
-    )
+def _message_lines(sign: MessageSign, name: str) -> Iterator[str]:
+    look = sign.way.look
+    yield f"{name}, held" if sign.face.is_held else name
+    if look.words and look.has_nose:
+        yield from (
+            f"“{text}”" for text in dict.fromkeys((look.words.text, sign.face.words)) if text
+        )

@@ -1,13 +1,12 @@
 """The widget with the cluster diagram: its mouse and keyboard input, and what screen readers say."""
 
 from functools import partial
-from typing import cast
 
 from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, QPointF, QSize, Qt, Signal
 
-from raftviz.core.explain.tooltips import item_lines, rules_lines
-from raftviz.core.offers.offer import Offer
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import (
     Picked,
     PickedServer,
@@ -25,9 +24,10 @@ from raftviz.ui.base.theme.primitives import (
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.model.tooltips import item_details, item_lines, rules_lines
 from raftviz.ui.stage.offer_menu import offer_menu
 from raftviz.ui.stage.ring.display import RingDisplay
-from raftviz.ui.stage.ring.screen_reader_text import accessible_things
+from raftviz.ui.stage.ring.screen_reader_text import described_signs
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 from raftviz.ui.stage.ring.touch.pointer import PointerInput
 
@@ -75,11 +75,18 @@ class ClusterCanvas(RingDisplay):
 
     def accessible_things(self) -> list[Thing]:
         """Return all objects that screen readers can read, such as servers and messages."""
-        picture, moment = self.picture, self._moment
-        if picture is None or moment is None:
+        picture, frame = self.picture, self._frame
+        if picture is None or frame is None:
             return []
-        things = [*accessible_things(moment, self._time_us, picture, self._pick, self._run)]
-        things = [self.answers.thing(thing, cast("Picked", thing.key)) for thing in things]
+        moment, things = frame.state.moment, []
+        details_of = partial(item_details, frame.state, self._time_us)
+        for sign, words in described_signs(picture, details_of):
+            picked = sign.picked
+            offers = [] if moment.secrecy.viewpoint else possible(offers_for(moment, picked))
+            runs = {offer.label: partial(self._run, picked, offer) for offer in offers}
+            pick, is_selected = partial(self._pick, picked), picked == picture.selected
+            thing = Thing(picked, words, sign.box, pick, runs, selected=is_selected)
+            things.append(self.answers.thing(thing, picked))
         if (rules := picture.rules) is not None:
             words = "\n".join((rules.words, *rules_lines(moment)))
             things.append(
@@ -113,13 +120,13 @@ class ClusterCanvas(RingDisplay):
 
     def tip_at(self, where: QPointF) -> str:
         """Return the tooltip of the object at a point of the widget, or "" for an empty area."""
-        picture, moment = self.picture, self._moment
-        if picture is None or moment is None:
+        if self._frame is None:
             return ""
+        state = self._frame.state
         if self._is_on_rules(where):
-            return "\n".join((*rules_lines(moment), "Click to choose which bugs are enabled"))
+            return "\n".join((*rules_lines(state.moment), "Click to choose which bugs are enabled"))
         found = self.picked_at(where)
-        return self.answers.words(found, item_lines(moment, self._time_us, found)) if found else ""
+        return self.answers.words(found, item_lines(state, self._time_us, found)) if found else ""
 
     @guarded
     def mousePressEvent(self, event: QtGui.QMouseEvent) -> None:

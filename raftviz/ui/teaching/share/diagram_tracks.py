@@ -160,7 +160,7 @@ class DiagramTracks:
         """Return a server's address, disc, outline, timer and crown."""
         sign, symbols, crown = signs.server_sign(plan, ring, server), self._symbols, None
         (disc, x, y), (radius, arc, knob) = shapes.server(sign), shapes.timer(sign.face)
-        about = f"{server.name}: {server.words}"
+        about = f"{server.name}: {server.words}" if server.words else server.name
         if sign.face.has_crown:
             start = server.election and start_on_page(server.election.start, self._start)
             crown = symbols.spot(shapes.crown(sign)), start, signs.crown_offset(plan, server, sign)

@@ -11,6 +11,7 @@ from functools import lru_cache
 
 from msgspec.structs import replace
 
+from raftviz.core.explain.field_text import entry_words
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
@@ -34,7 +35,6 @@ from raftviz.ui.stage.logs.pieces import (
     ScenePart,
 )
 from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene
-from raftviz.ui.stage.logs.words import entry_words
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState

@@ -18,13 +18,13 @@ from raftviz.ui.stage.logs.marks import answer_marks, user_marks
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.rooms import lesson_room
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.words import row_words
+from raftviz.ui.stage.logs.words import cards_text
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.state import quieted
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import Marks
-from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring.screen_reader_text import ring_text
 from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols
 from raftviz.ui.teaching.share.drawings import Drawings, Table
@@ -102,13 +102,12 @@ class StagePictures:
         spots += map(self._shapes.spot, shapes.whole(ring))
         others = (picked for picked in answers if picked not in entries)
         boxes |= {picked: sign.box for picked in others if (sign := ring.sign(picked))}
-        rows = (str(row_words(state, row)) for row in table.rows)
         return {
             "size": areas.size,
             "spots": [*map(self._spots.number, spots)],
             "caption": str(picture.phrase),
             "isHarm": picture.is_violation,
-            "words": " ".join((summary(picture.moment), *rows)),
+            "words": f"{ring_text(ring, state.servers, state.moment.naming)} {cards_text(table)}",
             "panels": panels.at(picture.moment) if panels else (),
             "targets": [_target(picked, answers[picked], box) for picked, box in boxes.items()],
         }

@@ -10,7 +10,6 @@ from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedVote
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -24,6 +23,7 @@ from raftviz.raft.reasons import Reason
 from tests.as_text import as_text
 from tests.core.explain.event_ids import event_id
 from tests.core.sim.worlds import do, run, wait
+from tests.ui.stage.descriptions import item_lines
 
 
 @cache

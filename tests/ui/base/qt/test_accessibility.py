@@ -69,12 +69,13 @@ def thing(person: Person, begins: str) -> QAccessibleInterface:
 
 
 @pytest.mark.slow
-def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
+def test_the_description_of_a_server_contains_role_term_and_commit_index(
     person: Person,
 ) -> None:
     names = [interface.text(NAME) for interface in spoken(person.window.canvas)]
-    assert "S4, leader, term 2, commitIndex 3" in names
-    assert "S2, crashed" in names
+    assert "S4, leader, term 2" in names
+    assert "commitIndex 3" in thing(person, "S4").text(MORE)
+    assert "S2, crashed, term 1" in names
     assert "3 entries" in thing(person, "S4").text(MORE)
 
 

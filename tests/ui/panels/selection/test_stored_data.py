@@ -1,11 +1,11 @@
 """The inspector and the tooltips say what a log and a disk really contain."""
 
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.ui.panels.selection.model import inspect
 from tests.as_text import as_text
 from tests.core.properties.forged_records import watched_with_leader
 from tests.core.sim.worlds import do, run
+from tests.ui.stage.descriptions import item_lines
 from tests.ui.worlds import now
 
 

@@ -10,10 +10,10 @@ from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.words import cell_words, row_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do, led_by
+from tests.ui.stage.descriptions import cell_words, row_words
 
 ROOM = LogsRoom(600, 440)
 
@@ -43,7 +43,7 @@ def pieces(moment, kind=object, room=ROOM):
 def all_words(moment) -> list[str]:
     """Return the descriptions of all rows, and of their first entries."""
     state, table = stage_state(moment), table_at(moment)
-    return [str(row_words(state, row)) for row in table.rows] + [
+    return [row_words(state, row, table) for row in table.rows] + [
         str(cell_words(state, table, row, index))
         for row in table.rows
         for index in range(1, min(row.body.log.last_index, 20) + 1)

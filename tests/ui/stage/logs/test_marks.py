@@ -27,7 +27,6 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.words import cell_words
 from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
@@ -37,6 +36,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
 from tests.core.sim.worlds import a_world
 from tests.ui.fixed_typeface import FixedTypeface
+from tests.ui.stage.descriptions import cell_words
 from tests.ui.stage.logs.tables import moments, now, pieces, repair, starting_with, table_at
 
 ELECTED = f"{COMMITTED}; elect S5; elect S5 with S3 S4"

@@ -27,13 +27,13 @@ from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
 from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.words import cell_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.offers import BoardCommand
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
+from tests.ui.stage.descriptions import cell_words
 from tests.ui.stage.logs.placed_offers import placed_offers
 
 ROOM = LogsRoom(600, 540, has_buttons=True)

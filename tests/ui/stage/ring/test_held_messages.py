@@ -5,7 +5,6 @@ import re
 import numpy as np
 import pytest
 
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import ms
@@ -19,6 +18,7 @@ from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import legs_in, timeline_picture
 from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do, run
+from tests.ui.stage.descriptions import item_lines
 from tests.ui.worlds import now, picture, timeline_index
 
 

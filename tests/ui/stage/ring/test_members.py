@@ -13,7 +13,6 @@ from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader, PreCandidate
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.ui.user import Person, SharedWindow
 from tests.ui.worlds import notes_in, texts_of
 
@@ -159,7 +158,8 @@ def test_during_joint_consensus_each_server_lists_its_old_and_new_voters(
     ):
         person.session.step()
     assert voters_on_cards(person) == [joint] * 5
-    assert "S1, S2, S3, S4 and S5" in str(summary(person.session.moment))
+    person.window.controller.refresh()
+    assert joint in person.window.logs.accessible_things()[0].words
 
 
 def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None:

@@ -8,7 +8,6 @@ import pytest
 from msgspec.structs import replace
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedClient, PickedLink, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
@@ -26,10 +25,10 @@ from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring.shapes import outlines
 from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
+from tests.ui.stage.descriptions import item_lines, summary
 from tests.ui.worlds import (
     SIZE,
     frame_at,

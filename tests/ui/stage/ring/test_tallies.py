@@ -9,13 +9,13 @@ from msgspec.structs import replace
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Viewpoint
-from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.worlds import played
+from tests.ui.stage.descriptions import row_words
 from tests.ui.stage.random_runs import every_moment
 from tests.ui.stage.tally_check import covered_by_tallies, tally_faults
 from tests.ui.worlds import now

@@ -247,7 +247,8 @@ def test_the_tooltip_of_a_server_shows_its_role_term_and_commit_index(
 ) -> None:
     boss = leader(seen)
     words = canvas.tip_at(QPointF(server_at(canvas, boss)))
-    assert words.startswith(f"S{boss}, leader, term 1, commitIndex")
+    assert words.startswith(f"S{boss}, leader, term 1\n")
+    assert "commitIndex" in words
 
 
 def test_the_tooltip_of_a_message_shows_when_it_arrives(canvas: ClusterCanvas) -> None:

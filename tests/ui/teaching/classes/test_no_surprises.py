@@ -25,6 +25,7 @@ from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.share import figure_painter
 from tests.ui.fixed_typeface import FixedTypeface
+from tests.ui.stage.resting.spoken_check import spoken_faults
 from tests.ui.teaching.classes.class_votes import decide, finish_search
 from tests.ui.teaching.classes.class_window import (
     click_remote,
@@ -346,7 +347,7 @@ def fix_sizes(person: Person) -> None:
 
 
 def faults(person: Person) -> list[str]:
-    """Return the texts that are cut or name a property, and a caption of more than three lines."""
+    """Return the texts that are cut, name a property or speak a hidden detail, and a caption of more than three lines."""
     fix_sizes(person)
     window, stage, typeface = person.window, person.window.stage, FixedTypeface()
     drawings = [shape.draw(LIGHT, typeface) for shape, _, _ in shapes.whole(stage.canvas.picture)]
@@ -360,6 +361,7 @@ def faults(person: Person) -> list[str]:
     found = [text for text in (*texts, whole) if "…" in text and text != "…"]
     words = " ".join((*texts, whole, projected(person)))
     found += [kind.title for kind in BY_NAME.values() if kind.title in words]
+    found += spoken_faults(stage)
     # The teacher's text must fit. A generated text can lose each sentence but its first.
     needed = whole if window.controller.caption else whole.partition(". ")[0]
     lines = textwrap.wrap(needed, stage.width() // PIXELS_PER_LETTER)

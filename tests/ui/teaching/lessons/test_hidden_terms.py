@@ -5,7 +5,6 @@ import re
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.session.selection import PickedEntry, PickedMessage, PickedServer
@@ -17,9 +16,9 @@ from raftviz.raft.sentences import say
 from raftviz.tools.futures.question import FollowedEntry
 from raftviz.ui.panels.compare.difference_summary import difference_groups
 from raftviz.ui.stage.ring.request_text import target_note
-from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.tools.futures.moments import summary_of
+from tests.ui.stage.descriptions import item_lines, summary
 
 RUN = "raft 1\ncluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncrash S3\nuntil messages > 0\n"
 

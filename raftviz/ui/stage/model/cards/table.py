@@ -14,7 +14,6 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.commit_bracket import CommitBracket, commit_bracket
-from raftviz.core.explain.copy_tally import CopyTally, tally_of
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
@@ -121,13 +120,12 @@ class Extent(msgspec.Struct, frozen=True, gc=False):
 class LogsTable:
     """The rows of all servers, always in the same order. A deciding server has rows only for what it knows.
 
-    ``tallies`` begins with the leader of the highest term. A student decides for the server ``you``, or it is 0.
+    A student decides for the server ``you``, or it is 0.
     """
 
     rows: tuple[LogRow, ...]
     extent: Extent
     commit: CommitBracket = attrs.Factory(CommitBracket)
-    tallies: tuple[CopyTally, ...] = ()
     focus: LogsFocus = attrs.Factory(LogsFocus)
     details: Details = USUAL_DETAILS
     harm: Harm = NO_HARM
@@ -267,10 +265,8 @@ def logs_table(
     if viewpoint := state.moment.secrecy.viewpoint:
         return _seen_table(state, viewpoint)
     moment, hosts, details = state.moment, state.cluster.hosts, state.details
-    committed, request = moment.committed, _selected_request(state, selected)
+    request = _selected_request(state, selected)
     leaders, has_commits = leaders_of(hosts), "commits" in details
-    counted = leaders if has_commits else ()
-    tallies = tuple([tally for host in counted if (tally := tally_of(moment, committed, host))])
     focus = focus_of(state, subject)
     if focus.check and not shows_check(state, focus.check):
         focus = replace(focus, check=None)
@@ -290,7 +286,6 @@ def logs_table(
         rows,
         extent,
         commit_bracket(moment, different, extent.conflicts) if has_commits else CommitBracket(),
-        tallies,
         focus,
         details,
         state.harm,
@@ -342,7 +337,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         body = RowBody(log, first=named or 0, naming=state.moment.naming)
         pointers: Pointers = ()
         if server == you:
-            has_commits = "commits" in details and viewpoint.decision != "vote"
+            has_commits = state.moment.secrecy.shows_own_commits
             body = _body(state, host, me.commit_index if has_commits else None)
         elif has_confirmed(host):
             # The follower has the entries of the leader's snapshot, but perhaps no snapshot.

@@ -17,8 +17,11 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.rooms import lesson_room
-from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.logs.words import cards_text
+from raftviz.ui.stage.model.cards.table import logs_table
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.ring.screen_reader_text import ring_text
+from raftviz.ui.stage.ring_pictures import cluster_picture
 
 PAGE_WIDTH = 680
 """The width of the text and of the pictures in a handout, in pixels of 1/96 inch."""
@@ -36,10 +39,13 @@ def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
 
     For a widget, pass its device pixel ratio, because Qt scales the images in a text badly.
     """
-    image = _image(moment, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO)
+    areas = _areas(max(host.server.log.last_index for host in as_seen(moment).state.hosts.values()))
+    subject = argument_subject(moment_headline(moment, ()).argument, moment)
+    frame = still_frame(moment, (), subject)
+    image = _image(frame, areas, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO)
     source = f"data:image/png;base64,{b64encode(png_bytes(image)).decode()}"
     size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
-    return f'<img src="{source}" {size} alt="{escape(summary(moment))}">'
+    return f'<img src="{source}" {size} alt="{escape(_description(frame, areas))}">'
 
 
 def slide_picture_html(picture: ExportedPicture, title: str) -> str:
@@ -49,17 +55,21 @@ def slide_picture_html(picture: ExportedPicture, title: str) -> str:
     return f'<p align="center"><img src="{picture.url}" {lengths} alt="{escape(title)}"></p>'
 
 
-def _image(moment: Moment, ratio: float) -> QImage:
+def _description(frame: StageFrame, areas: StageLayout) -> str:
+    state = frame.state
+    ring = ring_text(cluster_picture(frame, areas.ring[2:]), state.servers, state.moment.naming)
+    return f"{ring} {cards_text(logs_table(state, frame.subject))}" if areas.logs.h else ring
+
+
+def _image(frame: StageFrame, areas: StageLayout, ratio: float) -> QImage:
     """Paint the stage. Omit the logs if all are empty."""
-    areas = _areas(max(host.server.log.last_index for host in as_seen(moment).state.hosts.values()))
     logs = areas.logs
     size = QSize(_WIDTH, round(logs.y + logs.h))
     image = QImage(size * ratio, QImage.Format.Format_RGB32)
     image.setDevicePixelRatio(ratio)
     image.fill(LIGHT.surface)
-    subject = argument_subject(moment_headline(moment, ()).argument, moment)
     with QPainter(image) as painter:
-        paint_stage(painter, still_frame(moment, (), subject), areas, LIGHT, measures=lesson_room)
+        paint_stage(painter, frame, areas, LIGHT, measures=lesson_room)
     return image
 
 

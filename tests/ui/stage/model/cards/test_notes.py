@@ -2,14 +2,13 @@
 
 import pytest
 
-from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.scenario.report import host_line
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.panels.selection.inspection import SelectionRow
 from raftviz.ui.panels.selection.model import inspect, inspect_server
 from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE, LEADS
-from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.sim.worlds import do, led_by, played, run, wait
+from tests.ui.stage.descriptions import item_lines, summary
 from tests.ui.stage.logs.tables import moments, now, table_at
 
 

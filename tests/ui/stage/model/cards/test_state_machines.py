@@ -7,10 +7,10 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
-from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import a_world, do, run
+from tests.ui.stage.descriptions import row_words
 from tests.ui.stage.random_runs import every_moment
 from tests.ui.worlds import now, step_until
 

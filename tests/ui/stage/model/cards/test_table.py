@@ -11,13 +11,15 @@ from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
+from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.cards.heads import head_of
 from raftviz.ui.stage.model.cards.state_machines import machine_view
 from raftviz.ui.stage.model.cards.table import extent_of, logs_table
+from raftviz.ui.stage.model.cards.tooltips import copy_tallies
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do, led_by, played, run, wait
+from tests.ui.stage.descriptions import cell_words, row_words
 from tests.ui.stage.logs.tables import moments, now, repair, sending, table_at
 
 
@@ -196,13 +198,15 @@ def test_a_question_hides_the_indexes_of_a_selected_leader():
 
 
 def test_each_of_two_leaders_counts_the_copies_that_it_knows_of():
-    tallies = table_at(now(two_leaders())).tallies
+    tallies = copy_tallies(stage_state(now(two_leaders())))
     assert [tally.leader for tally in tallies] == [4, 1]
     assert [(len(group.agreed), group.needed) for group in tallies[1].count(2).groups] == [(2, 3)]
 
 
 def test_entries_of_an_earlier_term_are_not_counted():
-    tally = next(tally for moment in moments(repair()) for tally in table_at(moment).tallies)
+    tally = next(
+        tally for moment in moments(repair()) for tally in copy_tallies(stage_state(moment))
+    )
     assert [tally.is_old(index) for index in (4, 5)] == [True, False]
 
 
@@ -210,7 +214,7 @@ def test_joint_consensus_counts_the_old_and_the_new_members():
     world = led_by(1, 5, members=3)
     do(world, "members S1 S2 S3 S4 S5")
     run(world, 200)
-    tallies = [tally for moment in moments(world) for tally in table_at(moment).tallies]
+    tallies = [tally for moment in moments(world) for tally in copy_tallies(stage_state(moment))]
     assert (2, 3) in {
         tuple(group.needed for group in tally.count(tally.first).groups) for tally in tallies
     }
@@ -225,7 +229,7 @@ def test_a_repair_shows_each_result_of_the_consistency_check():
 def test_an_open_question_hides_counts_and_reasons():
     for moment in moments(repair()):
         table = table_at(attrs.evolve(moment, secrecy=OPEN_QUESTION))
-        assert not table.tallies
+        assert not copy_tallies(stage_state(attrs.evolve(moment, secrecy=OPEN_QUESTION)))
         assert not table.tells_election
 
 
@@ -236,7 +240,8 @@ def test_a_hidden_bug_hides_counts_and_checks():
     do(world, "restart S3", "timeout S2")
     run(world, 100)
     world.history.hidden_variants = frozenset({"no_no_op"})
-    assert not any(table.tallies or table.focus.check for table in map(table_at, moments(world)))
+    assert not any(copy_tallies(stage_state(moment)) for moment in moments(world))
+    assert not any(table.focus.check for table in map(table_at, moments(world)))
 
 
 def test_a_heartbeat_does_not_change_the_table():
@@ -279,7 +284,7 @@ def test_the_words_of_a_follower_name_the_indexes_of_the_selected_leader():
 
 def test_the_words_of_the_table_name_both_leaders():
     moment = now(two_leaders())
-    words = table_words(stage_state(moment), table_at(moment))
+    words = table_words(table_at(moment))
     assert all(name in words for name in ("S1", "S4"))
 
 

@@ -3,7 +3,7 @@
 import errno
 import os
 import re
-from html import escape, unescape
+from html import unescape
 from pathlib import Path
 
 import pytest
@@ -13,7 +13,6 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.cli.lessons import lessons
 from raftviz.cli.run_source import RunSource
-from raftviz.core.explain.tooltips import HIDDEN_BUG
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.catalog import find_lesson, read_file, read_with_pictures
@@ -218,7 +217,7 @@ class TestPictures:
 
     def test_no_picture_names_a_bug(self) -> None:
         head = HEAD.replace("start: leader S1 in term 2", "start: variant-on commit_any_term")
-        assert escape(HIDDEN_BUG) in handout(lesson(f"\n# S\n{question()}", head))
+        assert "1 bug enabled." in handout(lesson(f"\n# S\n{question()}", head))
 
     @pytest.mark.slow
     def test_the_diagram_does_not_say_which_side_can_commit(

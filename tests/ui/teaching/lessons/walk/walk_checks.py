@@ -7,6 +7,7 @@ from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.shell.lesson_layout import corner_of_main_button, sentences_outside_column
 from tests.ui.stage.resting.picture_check import faults
 from tests.ui.stage.resting.pictures import picture_in
+from tests.ui.stage.resting.spoken_check import spoken_faults
 from tests.ui.teaching.lessons.walk.lesson_walk import WalkCheck
 
 
@@ -17,6 +18,12 @@ class StageShowsItsPoint(WalkCheck):
         if self.window.stage.isVisible():
             seen = picture_in(self.window, picture.name)
             yield from (f"{kind}: {thing} ({seen.point.phrase})" for kind, thing in faults(seen))
+
+
+class NothingHiddenIsSpoken(WalkCheck):
+    def at_rest(self, _picture):
+        if self.window.stage.isVisible():
+            yield from spoken_faults(self.window.stage)
 
 
 class WordsPointAtWhatIsDrawn(WalkCheck):
@@ -122,6 +129,7 @@ class AllStepsAreStored(WalkCheck):
 
 CHECKS = (
     StageShowsItsPoint,
+    NothingHiddenIsSpoken,
     WordsPointAtWhatIsDrawn,
     StepOpensAtItsTop,
     TaskIsInView,

@@ -1,4 +1,4 @@
-"""The tooltips of the cluster diagram, for servers, clients, messages, votes and links."""
+"""The tooltips of the cluster diagram, for servers, clients, messages, votes and links. They hide what it hides."""
 
 from collections.abc import Iterator
 
@@ -22,42 +22,68 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
-from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.partial_state import OF_HOST
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages
 from raftviz.raft.addresses import Naming
-from raftviz.raft.quorum import Configuration
-from raftviz.raft.sentences import Phrase, Text, joined, say
-from raftviz.raft.server import Leader, role_name
+from raftviz.raft.sentences import Phrase, Text, as_phrase, joined, say
+from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words, named_command
 from raftviz.system.plurals import counted
+from raftviz.ui.stage.model.cards.heads import shown_vote
+from raftviz.ui.stage.model.cards.known_commits import known_commit
+from raftviz.ui.stage.model.cards.waits import shows_saving
+from raftviz.ui.stage.model.state import StageState
 
 HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
 
 
-def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
+def item_lines(state: StageState, time_us: float, picked: selection.Picked) -> str:
     """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
-    if moment.secrecy.viewpoint:
-        return str(_seen_lines(moment, picked))
-    return shown_text(_all_lines(moment, time_us, picked), moment)
+    if state.moment.secrecy.viewpoint:
+        return str(_seen_lines(state.moment, picked))
+    return visible_text(_all_lines(state, time_us, picked), state)
 
 
-def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> Text:
-    state = moment.state
+def item_details(state: StageState, time_us: float, picked: selection.Picked) -> list[str]:
+    """Return what a screen reader adds to the painted words of an item, because it cannot open the tooltip."""
+    lines = item_lines(state, time_us, picked).splitlines()
+    if isinstance(picked, selection.PickedMessage):
+        flight, name = state.cluster.flights[picked.flight_id], state.moment.naming.name
+        ends = f"from {name(flight.source)} to {name(flight.target)}"
+        term = getattr(flight.message, "term", None)
+        if term is not None and "terms" in state.details and "term" not in flight.unknown:
+            ends += f", term {term}"
+        return [f"{messages.message_name(flight.message)} {ends}", *lines[1:]]
+    return lines[1:] if isinstance(picked, selection.PickedServer) else lines
+
+
+def visible_text(text: Text, state: StageState) -> str:
+    """Return a text without the parts that need hidden terms, roles or servers."""
+    phrase = as_phrase(text)
+    if "terms" not in state.details:
+        phrase = phrase.without("terms")
+    if "roles" not in state.details:
+        phrase = phrase.without("roles")
+    return shown_text(phrase, state.moment)
+
+
+def _all_lines(state: StageState, time_us: float, picked: selection.Picked) -> Text:
+    moment, cluster = state.moment, state.cluster
     match picked:
-        case selection.PickedServer(id=number) if number in state.hosts:
-            initial = moment.history.settings.configuration
-            lines = server_lines(state.hosts[number], time_us, initial, moment.naming)
+        case selection.PickedServer(id=number) if number in cluster.hosts:
+            lines = _server_lines(state, cluster.hosts[number], time_us)
             return joined(
                 "\n", (*lines, *(difference.words for difference in differences_at(moment, number)))
             )
-        case selection.PickedClient(id=address) if address in state.clients:
-            return joined("\n", _client_lines(state.clients[address], moment.naming))
+        case selection.PickedClient(id=address) if (
+            address in cluster.clients and not moment.secrecy.hides_clients
+        ):
+            return joined("\n", _client_lines(cluster.clients[address], moment.naming))
         case selection.PickedMessage(flight_id=number):
             return joined("\n", _flight_lines(moment, number, time_us))
         case selection.PickedLink(source=source, target=target):
-            return joined("\n", _link_lines(state.network, source, target, moment.naming))
+            return joined("\n", _link_lines(cluster.network, source, target, moment.naming))
         case selection.PickedVote():
             return joined(": ", vote_parts(moment, picked))
     return ""
@@ -68,7 +94,7 @@ def _seen_lines(moment: Moment, picked: selection.Picked) -> Text:
 
     if isinstance(picked, selection.PickedMessage):
         flight = moment.state.flights.get(picked.flight_id)
-        return joined("\n", _message_lines(flight, moment.naming)) if flight else ""
+        return joined("\n", _message_lines(flight, moment)) if flight else ""
     server = selection.server_of(picked)
     return seen_server_text(moment, server) if server else ""
 
@@ -101,73 +127,48 @@ def rules_lines(moment: Moment) -> Iterator[str]:
     yield from map(title_of, on)
 
 
-def server_lines(
-    host: Host, time_us: float, initial: Configuration, naming: Naming
-) -> Iterator[Text]:
+def _server_lines(state: StageState, host: Host, time_us: float) -> Iterator[Text]:
     """Yield the lines of a server's tooltip: its role, term, log, timer and unfinished writes."""
-    server, disk = host.server, host.disk.durable
+    shown = state.servers[host.id - 1]
+    yield ", ".join(filter(None, (shown.name, shown.words)))
+    if not state.moment.secrecy.hides_cards:
+        yield joined(", ", _stored_values(state, host))
     if host.unknown:
-        yield from _partly_known(host, naming)
+        if fields := [field for field in OF_HOST if field in host.unknown]:
+            yield f"unknown: {', '.join(fields)}"
         return
-    if host.status is Status.CRASHED:
-        yield say("{server}, crashed", server=naming.mention(host.id))
-        yield say(
-            "on disk: {log_size}[, <term> {term}]",
-            log_size=log_size(disk.log),
-            term=disk.current_term,
-        )
-        return
-    paused = ", paused" if host.status is Status.PAUSED else ""
-    yield (
-        say(
-            "{server}, {role_in_cluster}{paused}[, <term> {term}], commitIndex {commit_index}",
-            server=naming.mention(host.id),
-            role_in_cluster=role_in_cluster(server, initial),
-            paused=paused,
-            term=server.current_term,
-            commit_index=server.commit_index,
-        )
-    )
-    voted = (
-        say("voted for {voted_for}", voted_for=naming.mention(server.voted_for))
-        if server.voted_for
-        else "has not voted"
-    )
-    yield say(
-        "log: {log_size}, {voted}[ in this <term>]", log_size=log_size(server.log), voted=voted
-    )
-    if host.is_up and host.timer_us < NEVER:
-        what = "next heartbeat" if isinstance(server.role, Leader) else "election timeout"
-        yield f"{what} in {_ms_text(host.timer_us - time_us)}"
+    if host.is_up and host.timer_us < NEVER and "timers" in state.details:
+        if not isinstance(host.server.role, Leader):
+            yield f"election timeout in {_ms_text(host.timer_us - time_us)}"
+        elif state.details >= {"heartbeats", "roles"}:
+            yield f"next heartbeat in {_ms_text(host.timer_us - time_us)}"
     if host.backlog:
         wait = "waits" if len(host.backlog) == 1 else "wait"
         yield f"{counted(len(host.backlog), 'message')} {wait} until the server resumes"
-    if host.disk.writes:
+    if host.disk.writes and shows_saving(state, host):
         yield "a disk write is not finished"
 
 
-def _partly_known(host: Host, naming: Naming) -> Iterator[Text]:
-    """Yield what a recording contains about a server, and which fields are unknown."""
+def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
+    """Yield the log, the commit index and the vote of a server, unless they are hidden or not recorded."""
     server, unknown = host.server, host.unknown
-    standing = "" if host.is_up else f", {host.status_word}"
-    yield say(
-        "{server}, {role}{standing}",
-        server=naming.mention(host.id),
-        role=value_or_unknown(host, "role", role_name(server)),
-        standing=standing,
-    )
-    told: dict[str, Text] = {
-        "current_term": say("<term> {term}", term=server.current_term),
-        "voted_for": say("voted for {voted_for}", voted_for=naming.mention(server.voted_for))
-        if server.voted_for
-        else say("has not voted[ in this <term>]"),
-        "log": f"log up to entry {server.log.last_index}",
-        "commit_index": f"commitIndex {server.commit_index}",
-    }
-    if words := [said for field, said in told.items() if field not in unknown]:
-        yield joined(", ", words)
-    if fields := [field for field in OF_HOST if field in unknown]:
-        yield f"unknown: {', '.join(fields)}"
+    if host.status is Status.CRASHED and not unknown:
+        yield say("on disk: {size}", size=log_size(host.disk.durable.log))
+        return
+    if not unknown:
+        yield say("log: {size}", size=log_size(server.log))
+    elif "log" not in unknown:
+        yield f"log up to entry {server.log.last_index}"
+    if known_commit(state, host) is not None:
+        yield f"commitIndex {server.commit_index}"
+    has_votes = not state.details.isdisjoint(("votes", "voted_for"))
+    if "voted_for" in state.moment.secrecy.withheld:
+        has_votes = bool(shown_vote(state, host))
+    if has_votes and "voted_for" not in unknown:
+        voted = "voted for {candidate}" if server.voted_for else "has not voted"
+        yield say(
+            voted + "[ in this <term>]", candidate=state.moment.naming.mention(server.voted_for)
+        )
 
 
 def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
@@ -193,7 +194,7 @@ def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
 def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]:
     flight = moment.branch.flights(moment.count).get(number)
     if flight is not None:
-        yield from _message_lines(flight, moment.naming)
+        yield from _message_lines(flight, moment)
         if isinstance(flight, HeldFlight):
             yield "held until you release, deliver or drop the message"
         else:
@@ -202,7 +203,7 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]
     ending = moment.branch.ending_of(number)
     event = moment.branch[ending].event if ending is not None else None
     if isinstance(event, Lost):
-        yield from _message_lines(event.flight, moment.naming)
+        yield from _message_lines(event.flight, moment)
         yield lost_words(event.flight, event.why, moment.naming)
 
 
@@ -215,17 +216,28 @@ def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
     return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
 
 
-def _message_lines(flight: Flight, naming: Naming) -> Iterator[Text]:
-    message, unknown = flight.message, flight.unknown
+def _message_lines(flight: Flight, moment: Moment) -> Iterator[Text]:
+    message, unknown, naming = flight.message, flight.unknown, moment.naming
     yield flight_title(flight, naming)
     if isinstance(message, messages.ClientRequest):
         yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
         return
     for field in message_fields(message):
+        if _is_hidden(field, moment):
+            continue
         if field in unknown:
             yield f"{field} {UNKNOWN}"
         elif not is_unused_field(message, field):
             yield Phrase((field_name(field), " ", _value(field, getattr(message, field), naming)))
+
+
+def _is_hidden(field: str, moment: Moment) -> bool:
+    """Return whether a field of a message would tell a role or a commit that an author hides."""
+    details, withheld = moment.secrecy.details, moment.secrecy.withheld
+    if field.startswith(("leader", "candidate")) and "roles" not in details:
+        return True
+    hides_commit = "commit_index" not in details and bool(withheld & {"commits", "commit_index"})
+    return field == "leader_commit" and hides_commit
 
 
 def _value(field: str, value: object, naming: Naming) -> str:

@@ -1,0 +1,63 @@
+"""Finds hidden details in what the stage tells a screen reader, and painted faults that it omits."""
+
+import re
+from collections.abc import Iterator
+
+from raftviz.core.explain.bug_text import title_of
+
+_WORDS = {
+    "other_servers": r"\bS[2-9]\b|\d servers",
+    "roles": r"leader|follower|candidate",
+    "terms": r"term\b",
+    "votes": r"\bvoted\b|Tally “votes”",
+    "commits": r"\bcommitted\b|(can|cannot) commit",
+    "commit_index": r"commit ?Index|lastApplied|know about the commit",
+    "indexes": r"nextIndex|stores for",
+    "timers": r"election timeout",
+    "heartbeats": r"heartbeat",
+    "bugs": r"\bbugs?\b",
+    "values": r"^(Seats|Values|Counter|State machine):",
+    "cards": r"\blog: |on disk: |last entry|commitIndex|voted for",
+    "clients": r" sent .* to |waits at",
+}
+
+
+def _hidden(moment) -> set[str]:
+    secrecy = moment.secrecy
+    shown = {*secrecy.details}
+    if "voted_for" in shown:
+        shown.add("votes")
+    if "commit_index" in shown:
+        shown.add("commits")
+    is_asked = secrecy.shows_only_facts or (
+        secrecy.hides_conclusions and "commit_index" in secrecy.withheld
+    )
+    knows_own = secrecy.viewpoint or moment.staging.own_server
+    if "commits" in shown and (knows_own or not is_asked):
+        shown.add("commit_index")
+    if "indexes" not in secrecy.withheld:  # The selection can show them.
+        shown.add("indexes")
+    if secrecy.viewpoint or not secrecy.hides_cards:
+        shown.add("cards")
+    if not secrecy.hides_clients:
+        shown.add("clients")
+    return _WORDS.keys() - shown
+
+
+def spoken_faults(stage) -> Iterator[str]:
+    """Yield each spoken line that names a hidden detail. An author's labels, buttons and titles of bugs may do so."""
+    picture, moment = stage.canvas.picture, stage.canvas.moment
+    summary, buttons = stage.canvas.accessibleDescription(), stage.logs.moves.things()
+    things = *stage.canvas.accessible_things(), *stage.logs.accessible_things()
+    texts = {thing.words for thing in things} - {button.words for button in buttons}
+    spoken = "\n".join((summary, stage.logs.accessibleDescription(), *texts))
+    for server in picture.servers:
+        spoken = spoken.replace(moment.staging.label_of(server.id), "")
+    for variant in moment.named_variants:
+        spoken = spoken.replace(title_of(variant), "bug")
+    lines = sorted({*spoken.splitlines()})
+    for detail in sorted(_hidden(moment)):
+        pattern = re.compile(_WORDS[detail], re.IGNORECASE)
+        yield from (f"hidden {detail}: {line}" for line in filter(pattern.search, lines))
+    if summary.count(" is cut") != sum(link.kind == "cut" for link in picture.links):
+        yield f"omitted link: {summary}"
