@@ -53,6 +53,7 @@ class MainWindow(WindowParts):
         from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
         from raftviz.ui.panels.compare.controller import CompareController
         from raftviz.ui.panels.history.branch_controller import BranchController
+        from raftviz.ui.shell.announcer import Announcer
         from raftviz.ui.shell.command_actions import CommandActions, create_actions
         from raftviz.ui.shell.mode_hint import ModeHint
         from raftviz.ui.shell.view_updater import ViewUpdater
@@ -93,6 +94,7 @@ class MainWindow(WindowParts):
         self._connect()
         self._create_controllers()
         self._connect_controllers()
+        self.announcer = Announcer(self)
         self.looks.apply_style()
         if self._is_saved:
             self.layouts.restore()

@@ -3,7 +3,7 @@
 from PySide6.QtCore import QEvent, QObject, QTimer
 from shiboken6 import isValid
 
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.panels.compare.controller import CompareController
@@ -85,7 +85,8 @@ class ModeHint(QObject):
         self._place(before)
         if hints:
             self._timer.start()
-            announce(self._window.caption, hints[0])
+        if self.text() != before:
+            announce(self._window.caption, self.text())
 
     def _place(self, before: str) -> None:
         """Show the current hint instead of the text ``before``."""

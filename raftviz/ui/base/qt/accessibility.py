@@ -12,11 +12,10 @@ from PySide6.QtCore import QObject, QPoint, QRect, QRectF
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleActionInterface,
-    QAccessibleAnnouncementEvent,
     QAccessibleEvent,
     QAccessibleInterface,
 )
-from PySide6.QtWidgets import QAccessibleWidget, QWidget
+from PySide6.QtWidgets import QAccessibleWidget, QMainWindow, QWidget
 from shiboken6 import Shiboken
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -214,6 +213,48 @@ class _ViewAccess(QAccessibleWidget):
         )
 
 
+class Notification(QWidget):
+    """A hidden widget whose accessible name is an announcement."""
+
+
+class WindowCover(QWidget):
+    """A page in front of a whole main window. While it is shown, screen readers find nothing behind it."""
+
+
+def cover_of(window: QObject) -> WindowCover | None:
+    """Return the page that covers a window, or None."""
+    covers = (child for child in window.children() if isinstance(child, WindowCover))
+    return next((cover for cover in covers if not cover.isHidden()), None)
+
+
+class _WindowAccess(QAccessibleWidget):
+    """Leaves out the widgets behind a ``WindowCover``, which Qt regards as visible."""
+
+    def __init__(self, window: QWidget) -> None:
+        super().__init__(window, _Role.Window)
+        self._window = window
+
+    @property
+    def _cover(self) -> WindowCover | None:
+        return cover_of(self._window) if Shiboken.isValid(self._window) else None
+
+    @guarded(default=0)
+    def childCount(self) -> int:
+        return 1 if self._cover else super().childCount()
+
+    @guarded(default=_NONE)
+    def child(self, index: int) -> QAccessibleInterface:
+        if cover := self._cover:
+            return QAccessible.queryAccessibleInterface(cover) if index == 0 else _NONE
+        return super().child(index)
+
+    @guarded(default=-1)
+    def indexOfChild(self, child: QAccessibleInterface) -> int:
+        if cover := self._cover:
+            return 0 if child.object() is cover else -1
+        return super().indexOfChild(child)
+
+
 def _delete(access: _ThingAccess) -> None:
     """Delete the object that describes a painted object to screen readers.
 
@@ -223,7 +264,7 @@ def _delete(access: _ThingAccess) -> None:
     QAccessible.deleteAccessibleInterface(QAccessible.uniqueId(access))
 
 
-_kept: dict[int, _ViewAccess] = {}
+_kept: dict[int, QAccessibleWidget] = {}
 """The accessibility interfaces of all widgets.
 
 Without these references, Python would delete the interfaces while Qt still uses them. A widget can
@@ -232,25 +273,29 @@ have several: if PySide adds a slot to its class, Qt asks for another interface 
 
 
 def _make(_: str, thing: QObject) -> QAccessibleInterface:
-    if not isinstance(thing, QWidget) or not isinstance(thing, HasAccessibleItems):
+    if isinstance(thing, Notification):
+        access = QAccessibleWidget(thing, _Role.Notification)
+    elif isinstance(thing, QMainWindow):
+        access = _WindowAccess(thing)
+    elif isinstance(thing, QWidget) and isinstance(thing, HasAccessibleItems):
+        access = _ViewAccess(thing)
+    else:
         return _NONE
-    access = _ViewAccess(thing)
     key = id(access)
     _kept[key] = access
-    thing.destroyed.connect(lambda: _kept.pop(key).let_go())
+    thing.destroyed.connect(lambda: _forget(key))
     return access
+
+
+def _forget(key: int) -> None:
+    if isinstance(access := _kept.pop(key), _ViewAccess):
+        access.let_go()
 
 
 @cache
 def install() -> None:
     """Let screen readers read widgets that paint their own objects. A second call has no effect."""
     QAccessible.installFactory(_make)
-
-
-def announce(widget: QWidget, text: str) -> None:
-    """Let screen readers read a text that has appeared in a widget without the focus."""
-    if text and QAccessible.isActive():
-        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, text))
 
 
 def say_selected(view: QWidget, key: Hashable) -> None:

@@ -9,7 +9,8 @@ from PySide6.QtGui import QAccessible, QKeyEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.selection import Picked, PickedServer, server_of
-from raftviz.ui.base.qt.accessibility import Thing, announce, say_selected
+from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.theme.answer_mark import AnswerMark

@@ -33,6 +33,10 @@ class Overlay(QWidget):
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.fillPath(sheet, QColor(0, 0, 0, self._darkness))
 
+    def spoken_texts(self) -> list[str] | None:
+        """Return the texts that replace those of the window for screen readers, or None."""
+        return None
+
     def bright_area(self) -> QPainterPath:
         """Return the part of the overlay that is not darkened."""
         return QPainterPath()

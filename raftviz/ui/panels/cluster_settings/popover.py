@@ -15,7 +15,7 @@ from PySide6.QtWidgets import (
 
 from raftviz.core.sim.actions.action import OptionValue
 from raftviz.core.sim.actions.types import Request, SetOption
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text

@@ -13,7 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Action
 from raftviz.system.plurals import counted
 from raftviz.tools.search.verdict.level import Level, Standing, move_count
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import small_button

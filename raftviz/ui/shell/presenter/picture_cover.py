@@ -39,6 +39,10 @@ class PictureCover(Overlay):
         show.ended.connect(self.hide)
         show.ended.connect(self.deleteLater)
 
+    def spoken_texts(self) -> list[str] | None:
+        """Return the title of the slide while its picture is shown."""
+        return [self._show.slide.title] if self.isVisible() else None
+
     def _want(self) -> None:
         self._is_wanted = True
         self._follow()

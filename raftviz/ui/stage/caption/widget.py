@@ -226,6 +226,11 @@ class Caption(QFrame):
         self.point = point
         self.point_shown.emit(point)
 
+    @property
+    def sentence(self) -> str:
+        """The whole sentence about the event, even if the caption has shortened it."""
+        return self._event_text
+
     def show_hint(self, text: str) -> None:
         """Show a hint instead of the steps. An empty text removes the hint."""
         self.hint.setText(text)

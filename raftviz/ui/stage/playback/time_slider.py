@@ -25,7 +25,7 @@ from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after
 from raftviz.core.session.milestones import Milestone, Weight
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded

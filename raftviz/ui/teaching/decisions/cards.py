@@ -10,7 +10,7 @@ from raftviz.core.sim.decisions.decision import BY_INDEX, COMMIT, DELETE, OpenDe
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.explained_event import DECISION_CAPTION
 from raftviz.ui.base.session.picture_form import PictureAnswers, PictureForm

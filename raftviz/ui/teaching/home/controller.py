@@ -52,6 +52,8 @@ class HomeController(QObject):
 
     opening = Signal()
     """Emitted before the page covers the window."""
+    cluster_connected = Signal(object)
+    """Emitted once, with the ``SessionController`` of the page's cluster."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
@@ -94,6 +96,7 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.page import HomePage
 
         context, was_shown = self._context, self.is_shown
+        is_first = self.page is None
         self.opening.emit()
         self._session.pause()
         if not was_shown:
@@ -109,6 +112,8 @@ class HomeController(QObject):
         self.page.cover(context.window)
         if self.page.cluster is None:
             self.page.start_cluster(self._session.clock)
+        if is_first and self.page.cluster is not None:
+            self.cluster_connected.emit(self.page.cluster.controller)
         if not was_shown:
             mode = Mode("Go back", lambda: self.is_shown, self._go_back)
             context.modes.enter(mode, has_hint=True)

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
+from raftviz.ui.base.qt.accessibility import WindowCover
 from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
@@ -34,7 +35,7 @@ _FORWARD = {
 }
 
 
-class HomePage(QWidget):
+class HomePage(WindowCover):
     """Shows one sheet at a time, at first the overview. ``wanted`` has the signals for the user's clicks."""
 
     sheet_shown = Signal()

@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
+from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
@@ -172,6 +173,7 @@ class TaskCard(StepCard):
     def add_stopwatch(self, text: Callable[[], str]) -> None:
         """Add a line for the time that the last task limits. Without a text, it is hidden."""
         label = text_label(tone="accent")
+        label.setProperty(UNSPOKEN, "true")
         self._stopwatches[label] = text
         self.add(label)
         self.show_time()

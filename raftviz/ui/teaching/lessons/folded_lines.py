@@ -7,6 +7,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.passages import folded_line
 from raftviz.teaching.lessons.running.passage_texts import PassageText
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
@@ -51,6 +52,7 @@ class FoldedLines(QFrame):
         self, title: str, texts: list[PassageText], run: LessonRun, lessons: LessonController
     ) -> None:
         super().__init__()
+        self.setProperty(UNSPOKEN, "true")
         self.setObjectName("folded-lines")
         self.setAccessibleName(f"{title} passages")
         heading = text_label(title, tone="muted", bold=True, wraps=False)

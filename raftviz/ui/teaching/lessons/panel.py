@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.qt.announcements import visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -29,6 +30,7 @@ from raftviz.ui.teaching.lessons.result_line import ResultLine
 from raftviz.ui.teaching.lessons.scrolling import tab_stops
 from raftviz.ui.teaching.lessons.step_navigation import StepButtons, StepIndicator, series_bar
 from raftviz.ui.teaching.lessons.step_page import StepPage
+from raftviz.ui.teaching.lessons.step_widgets import EVENT_LABEL
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.lessons.step_sliders import StepSliders
@@ -164,6 +166,16 @@ class LessonPanel(View):
         last = next(row for row in (self.counter, self.sentence, page) if row.isVisible())
         top = last.mapTo(window, QPoint(0, last.height() + self._column.spacing())).y()
         return top, self.buttons.mapTo(window, QPoint()).y()
+
+    def spoken_texts(self) -> list[str]:
+        """Return the title and the unfolded texts of the step, for screen readers."""
+        parts = self._fault, self.step_title, self._page
+        return [text for part in parts for text in visible_texts(part)]
+
+    def spoken_result(self) -> str:
+        """Return the visible sentence about the last event or attempt, or an empty text."""
+        labels = self.sentence.label, *self._page.findChildren(QLabel, EVENT_LABEL)
+        return next((label.text() for label in labels if label.isVisible()), "")
 
     def focus_step(self) -> None:
         """Give the keyboard focus to the page with the current step."""

@@ -11,7 +11,6 @@ from raftviz.core.explain.outcomes import Headline
 from raftviz.core.explain.point import StagePoint
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.qt.accessibility import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import link_button, push_button
@@ -82,8 +81,6 @@ class ResultLine(QFrame):
             text, offers_why = headline.sentence.strip(), attention.offers_reasons(run, point)
         if text != self.text:
             set_plain(self.label, text)
-            if not self._lessons.tasks.is_playing or self._controller.caption:
-                announce(self, text)
         if self.label.property("harm") != headline.is_violation:
             set_style_property(self.label, "harm", headline.is_violation)
         self.retry.setVisible(bool(feedback and feedback.retry))

@@ -1,14 +1,12 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QTextDocumentFragment
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
 
 from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.qt.accessibility import announce
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
@@ -16,7 +14,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.folded_lines import FoldedLine, FoldedLines
+from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.homework_step import first_tries
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
@@ -85,8 +83,6 @@ class StepPage(StepArea):
         if same_step and folding == before:
             page.adjustSize()
             self.verticalScrollBar().setValue(at)
-        if same_step and not {*folding.unfolded, *folding.work} <= {*before.unfolded, *before.work}:
-            announce(self, _spoken_text(widgets))
         self._scroll_to_notice(run, widgets, same_step=same_step)
         self.pin(next_to_do(widgets))
         if run.current.is_done and (proof := page.findChild(ProofCard)):
@@ -206,17 +202,3 @@ class StepPage(StepArea):
         """Whether the page with the current step, or a widget in this page, has the keyboard focus."""
         focus: QWidget | None = self.window().focusWidget()
         return focus is not None and (focus is self or self.isAncestorOf(focus))
-
-
-def _spoken_text(widgets: list[QWidget]) -> str:
-    """Return the unfolded words for a screen reader."""
-    unfolded = (widget for widget in widgets if not isinstance(widget, FoldedLines))
-    texts = (
-        QTextDocumentFragment.fromHtml(label.text()).toPlainText()
-        if label.property("html")
-        else label.text()
-        for widget in unfolded
-        for label in (widget, *widget.findChildren(QLabel))
-        if isinstance(label, QLabel)
-    )
-    return " ".join(" ".join(texts).split())

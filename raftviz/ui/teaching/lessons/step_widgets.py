@@ -29,6 +29,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.teaching.lessons.step_needs import suspect_rules
+from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import push_button
@@ -92,6 +93,7 @@ class StepWidgets:
         if text.tells_events and not (step and (step.study or (step.question and at is not None))):
             texts.append(label := text_label())
             label.setObjectName(EVENT_LABEL)
+            label.setProperty(UNSPOKEN, "true")  # It is announced as a result.
         if run is None or step is None:
             return SlideColumn(texts)
         sliders = [self.new_sliders()] if step.study and step.question is None else []

@@ -7,7 +7,7 @@ from PySide6.QtGui import QMouseEvent, QWheelEvent
 from PySide6.QtWidgets import QSlider, QStyle, QWidget
 
 from raftviz.tools.experiments.sliders import Slider
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, field_label, text_label

@@ -22,7 +22,7 @@ from raftviz.teaching.classes.story_draft import Drafting, StoryDraft
 from raftviz.teaching.classes.story_lesson import saving_lesson
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.ui.base.files.controller import nothing
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property

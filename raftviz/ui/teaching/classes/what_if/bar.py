@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.teaching.classes.what_if.bar_pages import DIGITS
-from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.key_events import has_command_modifier, held_modifiers
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext

@@ -1,0 +1,69 @@
+"""Lets screen readers speak a text that does not have the focus.
+
+Each text is sent as one event, so no reader can speak it twice. Windows and macOS get Qt's announcement.
+Orca 43 ignores that event, but reads a notification that appears. So Linux gets a notification instead.
+"""
+
+from collections import deque
+from collections.abc import Iterator
+
+from PySide6.QtCore import QTimer
+from PySide6.QtGui import (
+    QAccessible,
+    QAccessibleAnnouncementEvent,
+    QAccessibleEvent,
+    QTextDocumentFragment,
+)
+from PySide6.QtWidgets import QLabel, QWidget
+
+from raftviz.system.platforms import IS_LINUX
+from raftviz.ui.base.qt.accessibility import Notification, cover_of
+
+UNSPOKEN = "unspoken"
+"""The property of a widget whose labels are no news, such as a running stopwatch."""
+
+_KEPT_MS = 60_000
+"""A reader asks for the text some time after the event, so each notification is kept for this time."""
+
+announced: deque[str] = deque(maxlen=8)
+"""The latest announcements. The ``Announcer`` of the window does not repeat them, and clears this list."""
+
+
+def is_reader_active() -> bool:
+    """Return whether a screen reader may be listening."""
+    return QAccessible.isActive()
+
+
+def announce(widget: QWidget, text: str) -> None:
+    """Let screen readers speak a text that has appeared in a widget, unless a page covers the widget."""
+    if not (text and is_reader_active()):
+        return
+    front = cover_of(widget.window()) or widget.window()
+    if front.isAncestorOf(widget):
+        announced.append(" ".join(text.split()))
+        _send(front, text)
+
+
+def _send(source: QWidget, text: str) -> None:
+    if IS_LINUX:
+        notification = Notification(source)
+        notification.hide()
+        notification.setAccessibleName(text)
+        QTimer.singleShot(_KEPT_MS, notification, notification.deleteLater)
+        event = QAccessibleEvent(notification, QAccessible.Event.ObjectShow)
+    else:
+        event = QAccessibleAnnouncementEvent(source, text)
+    QAccessible.updateAccessibility(event)
+
+
+def visible_texts(widget: QWidget) -> Iterator[str]:
+    """Yield the plain text of each visible label in a widget. A label's accessible name replaces its text."""
+    if not widget.isVisible() or widget.property(UNSPOKEN):
+        return
+    if isinstance(widget, QLabel) and (text := widget.text()):
+        if widget.property("html"):
+            text = QTextDocumentFragment.fromHtml(text).toPlainText()
+        yield " ".join((widget.accessibleName() or text).split())
+    children = [child for child in widget.children() if isinstance(child, QWidget)]
+    for child in sorted(children, key=QWidget.y):
+        yield from visible_texts(child)

@@ -1,0 +1,136 @@
+"""Tells screen readers what is new in the window: passages, verdicts, results and messages.
+
+One command can change a label several times, and can move the focus, which interrupts speech. So the
+announcer waits a moment, reads the visible texts, and announces those that were not there before.
+It has no other source than the widgets, so it cannot say what a lesson hides.
+"""
+
+from collections.abc import Hashable
+
+from PySide6.QtCore import QObject, QTimer
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.ui.base.qt import announcements
+from raftviz.ui.base.qt.announcements import announce, announced, visible_texts
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.home.controller import HomeController
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+_SETTLING_MS = 150
+
+_LASTING_MS = 2_500
+"""During playback, a sentence is announced after it has stayed for this time. Otherwise speech would lag."""
+
+
+class Announcer(QObject):
+    """Announces each new text once. Without a screen reader, it reads nothing."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window)
+        self._window, context = window, window.context
+        self._lessons, self._home = context.get(LessonController), context.get(HomeController)
+        self._place: Hashable = None
+        """The step or the slide. In another one, all texts are new."""
+        self._texts: list[str] = []
+        self._message = ""
+        self._seen_result: Hashable = None
+        self._told_result: Hashable = None
+        self._has_acted = False
+        self.settling = QTimer(self, singleShot=True, interval=_SETTLING_MS)
+        self.settling.timeout.connect(self._announce_news)
+        self.lasting = QTimer(self, singleShot=True, interval=_LASTING_MS)
+        self.lasting.timeout.connect(self._note_change)
+        self._follow(context.session)
+        self._home.cluster_connected.connect(self._follow)
+        for signal in (
+            self._home.opening,
+            self._lessons.changed,
+            self._lessons.tasks.changed,
+            self._lessons.audience.slide_text_changed,
+            context.get(ClassPlans).slide_shown,
+            context.get(ClassPlans).changed,
+            window.canvas.planner.toggled,
+            window.statusBar().messageChanged,
+        ):
+            signal.connect(self._note_change)
+        context.session.said.connect(self._note_message)
+
+    def _follow(self, controller: SessionController) -> None:
+        controller.acted.connect(self._note_action)
+        controller.state_changed.connect(self._note_change)
+        controller.playback_changed.connect(self._note_change)
+        controller.explained_moment_changed.connect(self._note_change)
+
+    def _note_change(self) -> None:
+        if announcements.is_reader_active() and not self.settling.isActive():
+            self.settling.start()
+
+    def _note_action(self) -> None:
+        self._has_acted = True
+        self._note_change()
+
+    def _note_message(self) -> None:
+        self._message = ""  # If a command is refused twice, the user hears both refusals.
+        self._note_change()
+
+    def _announce_news(self) -> None:
+        window, page = self._window, self._home.page
+        source: QWidget = window
+        if page is not None and page.isVisible():
+            source, news = page, self._new_texts(page, [])
+            if (cluster := page.cluster) and cluster.isVisible() and cluster.has_actions:
+                news.append(self._new_result(cluster.controller, cluster.sentence.text()))
+        else:
+            news = self._news_of_workbench()
+        before, self._message = self._message, window.statusBar().currentMessage()
+        if self._message != before:
+            news.append(self._message)
+        texts = dict.fromkeys(" ".join(text.split()) for text in news if text)
+        unsaid = (text for text in texts if not any(text in said for said in announced))
+        announce(source, " ".join(map(with_full_stop, unsaid)))
+        announced.clear()
+
+    def _news_of_workbench(self) -> list[str]:
+        window, run = self._window, self._lessons.run
+        for cover in reversed(window.children()):
+            if isinstance(cover, Overlay) and (texts := cover.spoken_texts()) is not None:
+                return self._new_texts(cover, texts)
+        texts, result = [*visible_texts(window.headline)], ""
+        if window.caption.isVisible() and not window.caption.hasFocus():
+            result = window.caption.sentence  # With the focus, readers speak its description.
+        if (panel := window.panels[PanelId.LESSON].view) is not None and panel.isVisible():
+            texts += panel.spoken_texts()
+            result = panel.spoken_result() or result
+        place = window.headline.text(), run and (run.lesson.name, run.number)
+        is_same_place = place == self._place
+        news = self._new_texts(place, texts)
+        if result == window.statusBar().currentMessage():
+            return news
+        result = self._new_result(window.context.session, result)
+        return [result, *news] if is_same_place else [*news, result]
+
+    def _new_texts(self, place: Hashable, texts: list[str]) -> list[str]:
+        known = self._texts if place == self._place else []
+        self._place, self._texts = place, texts
+        return [text for text in texts if text not in known]
+
+    def _new_result(self, controller: SessionController, sentence: str) -> str:
+        """Return the sentence about the last event if it must be announced now, or else an empty text."""
+        point, session = controller.point, controller.session
+        # Two events can have the same sentence.
+        event = point.explained if sentence == point.headline.sentence else None
+        result = sentence, event and event.count
+        is_changed, self._seen_result = result != self._seen_result, result
+        if is_changed:
+            self.lasting.start()
+        has_acted, self._has_acted = self._has_acted, False
+        is_urgent = (has_acted and is_changed) or controller.caption or point.headline.is_violation
+        if session.playback.playing and self.lasting.isActive() and not is_urgent:
+            return ""
+        told, self._told_result = self._told_result, result
+        return sentence if result != told or (has_acted and event is None) else ""
