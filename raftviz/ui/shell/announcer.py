@@ -21,6 +21,11 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.controller import LessonController
 
+LESSON_KEYS = (
+    "Tab leads to the servers and their buttons. Reaching a server selects it, as a click does. "
+    "Enter presses a button, or opens the actions of a server."
+)
+
 _SETTLING_MS = 150
 
 _LASTING_MS = 2_500
@@ -40,7 +45,7 @@ class Announcer(QObject):
         self._message = ""
         self._seen_result: Hashable = None
         self._told_result: Hashable = None
-        self._has_acted = False
+        self._has_acted = self._has_told_keys = False
         self.settling = QTimer(self, singleShot=True, interval=_SETTLING_MS)
         self.settling.timeout.connect(self._announce_news)
         self.lasting = QTimer(self, singleShot=True, interval=_LASTING_MS)
@@ -97,18 +102,21 @@ class Announcer(QObject):
 
     def _news_of_workbench(self) -> list[str]:
         window, run = self._window, self._lessons.run
-        for cover in reversed(window.children()):
-            if isinstance(cover, Overlay) and (texts := cover.spoken_texts()) is not None:
-                return self._new_texts(cover, texts)
+        if texts := _covering_texts(window):
+            return self._new_texts(None, texts)
         texts, result = [*visible_texts(window.headline)], ""
         if window.caption.isVisible() and not window.caption.hasFocus():
             result = window.caption.sentence  # With the focus, readers speak its description.
         if (panel := window.panels[PanelId.LESSON].view) is not None and panel.isVisible():
             texts += panel.spoken_texts()
             result = panel.spoken_result() or result
+        texts += _covering_texts(window.stage)
         place = window.headline.text(), run and (run.lesson.name, run.number)
         is_same_place = place == self._place
         news = self._new_texts(place, texts)
+        if self._lessons.active.view.is_focused and not self._has_told_keys:
+            self._has_told_keys = True
+            news.append(LESSON_KEYS)
         if result == window.statusBar().currentMessage():
             return news
         result = self._new_result(window.context.session, result)
@@ -134,3 +142,9 @@ class Announcer(QObject):
             return ""
         told, self._told_result = self._told_result, result
         return sentence if result != told or (has_acted and event is None) else ""
+
+
+def _covering_texts(widget: QWidget) -> list[str]:
+    """Return the texts of the frontmost overlay of a widget that has any."""
+    overlays = (child for child in reversed(widget.children()) if isinstance(child, Overlay))
+    return next(filter(None, (overlay.spoken_texts() for overlay in overlays)), [])

@@ -70,6 +70,10 @@ class EndingsView(Overlay):
         )
         column_layout(self, top, (middle, 1), bottom, margins=(10, 8, 10, 12), spacing=10)
 
+    def spoken_texts(self) -> list[str] | None:
+        """Return the titles and the lines of both endings while they are shown."""
+        return [self.accessibleDescription()] if self.isVisible() else None
+
     @guarded
     def resizeEvent(self, _: QResizeEvent) -> None:
         if not self._is_slide:

@@ -4,11 +4,11 @@ Widgets that paint their own objects implement ``HasAccessibleItems``.
 """
 
 from collections.abc import Callable, Hashable, Mapping
-from functools import cache
+from functools import cache, partial
 from typing import Any, Protocol, cast, runtime_checkable
 
 import attrs
-from PySide6.QtCore import QObject, QPoint, QRect, QRectF
+from PySide6.QtCore import QObject, QPoint, QRect, QRectF, QTimer
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleActionInterface,
@@ -32,6 +32,9 @@ _NO_NAMES: list[str] = []
 _PRESS = QAccessibleActionInterface.pressAction()
 
 _Role = QAccessible.Role
+
+ANNOUNCED = "announced"
+"""The property of a frame whose texts are announced. Orca would read a usual frame again when it gets the focus."""
 
 
 @attrs.frozen
@@ -275,6 +278,8 @@ have several: if PySide adds a slot to its class, Qt asks for another interface 
 def _make(_: str, thing: QObject) -> QAccessibleInterface:
     if isinstance(thing, Notification):
         access = QAccessibleWidget(thing, _Role.Notification)
+    elif isinstance(thing, QWidget) and thing.property(ANNOUNCED):
+        access = QAccessibleWidget(thing, _Role.Form)
     elif isinstance(thing, QMainWindow):
         access = _WindowAccess(thing)
     elif isinstance(thing, QWidget) and isinstance(thing, HasAccessibleItems):
@@ -300,8 +305,13 @@ def install() -> None:
 
 def say_selected(view: QWidget, key: Hashable) -> None:
     """Tell screen readers that the painted object with this ``key`` now has the focus."""
-    if not QAccessible.isActive() or not isinstance(view, HasAccessibleItems):
-        return
+    if QAccessible.isActive() and isinstance(view, HasAccessibleItems):
+        # If the view is just getting the focus, Qt's own event would replace this one.
+        QTimer.singleShot(0, view, partial(_send_focus, view, key))
+
+
+def _send_focus(view: QWidget, key: Hashable) -> None:
+    assert isinstance(view, HasAccessibleItems)
     keys = [thing.key for thing in view.accessible_things()]
     if key in keys:
         event = QAccessibleEvent(view, QAccessible.Event.Focus)

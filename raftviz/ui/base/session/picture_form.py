@@ -64,6 +64,9 @@ class StageLease:
             QTimer.singleShot(0, self._controller, partial(StageLease.withdraw, self))
 
 
+_KEYS = "Tab leads there. Move with the arrow keys, and mark with Space. Then Tab leads to the button that confirms."
+
+
 class _Instruction(QLabel):
     """Says what to click. In the order of Tab, it stands for the objects on the stage."""
 
@@ -71,6 +74,7 @@ class _Instruction(QLabel):
 
     def __init__(self, text: str) -> None:
         super().__init__(text, wordWrap=True, textFormat=Qt.TextFormat.PlainText)
+        self.setAccessibleName(f"{text} {_KEYS}")
         self.setProperty("tone", "muted")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
 

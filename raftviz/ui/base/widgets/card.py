@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QTabBar, QWidget
 
-from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
+from raftviz.ui.base.qt.accessibility import ANNOUNCED
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -28,6 +29,7 @@ class Card(QFrame):
         """Create a card for these panels, which are given by id."""
         super().__init__(parent)
         self.setProperty("card", "true")
+        self.setProperty(ANNOUNCED, PanelId.LESSON in panels)
         self.setAccessibleName(title)
         self._panels = dict(panels)
         self._cover_texts: dict[str, str] = {}

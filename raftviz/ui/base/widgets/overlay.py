@@ -34,7 +34,7 @@ class Overlay(QWidget):
             p.fillPath(sheet, QColor(0, 0, 0, self._darkness))
 
     def spoken_texts(self) -> list[str] | None:
-        """Return the texts that replace those of the window for screen readers, or None."""
+        """Return the texts to announce instead of those of the covered widget, or None."""
         return None
 
     def bright_area(self) -> QPainterPath:

@@ -33,6 +33,10 @@ class BlankScreen(Overlay):
         self.setAccessibleName("The screen is blank")
         self._window = window
 
+    def spoken_texts(self) -> list[str] | None:
+        """Keep screen readers from reading the slides behind the blank screen."""
+        return [self.accessibleName()] if self.isVisible() else None
+
     def cover(self) -> None:
         """Show the blank screen, and watch the widgets that it covers."""
         for other in self._window.children():
@@ -64,6 +68,10 @@ class TitleCard(Overlay):
         self.mark = text_label(tone="muted", scale=1.5)
         self.mark.setAlignment(Qt.AlignmentFlag.AlignCenter)
         column_layout(self, (self.words, 1), self.fault, self.mark, margins=80)
+
+    def spoken_texts(self) -> list[str] | None:
+        """Return the title while it is shown."""
+        return [self.words.text(), self.fault.text()] if self.isVisible() else None
 
     def show_title(self, title: str, fault: str) -> None:
         """Show a title. If it is empty, show the window again."""

@@ -12,7 +12,7 @@ from raftviz.core.session.selection import (
     PickedServer,
     server_of,
 )
-from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.qt.accessibility import Thing, say_selected
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box, LineSegment
@@ -247,6 +247,8 @@ class ClusterCanvas(RingDisplay):
         self._by_keys = reason in keys and not (self._moment and self._moment.staging.is_slide)
         if self._by_keys and self._selected_server() is None:
             self._select_neighbor(-1 if reason is backwards else 1, wrap=True)
+        elif self._by_keys and (server := self._selected_server()):
+            say_selected(self, PickedServer(server))
         super().focusInEvent(event)
 
     @guarded

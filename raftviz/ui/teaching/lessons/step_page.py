@@ -1,12 +1,15 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
 
 from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.qt.announcements import announce, visible_texts
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
@@ -196,6 +199,13 @@ class StepPage(StepArea):
             if form.isEnabled():
                 self.ensureWidgetVisible(form)
                 form.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @guarded
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """If the student returns with Shift+Tab, let screen readers read the step again."""
+        super().focusInEvent(event)
+        if event.reason() is Qt.FocusReason.BacktabFocusReason:
+            QTimer.singleShot(0, self, lambda: announce(self, " ".join(visible_texts(self))))
 
     @property
     def contains_focus(self) -> bool:

@@ -10,7 +10,6 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.ui.stage.playback.time_slider import TimeSlider
-from raftviz.ui.teaching.lessons import step_page
 from raftviz.ui.teaching.lessons.decide_card import FOLLOWS_RAFT
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLine, FoldedLines
 from raftviz.ui.teaching.lessons.step_controller import CONTINUE, RETURN
@@ -20,6 +19,7 @@ from tests.teaching.lessons.sample_lessons import (
     REPAIR_HEAD,
     lesson_file,
 )
+from tests.ui.listener import Listener
 from tests.ui.teaching.lessons.lesson_panel import card, play, words
 from tests.ui.teaching.lessons.student import Student, look_ahead
 
@@ -186,10 +186,10 @@ def test_enter_opens_a_line_and_returns(opened):
 
 
 def test_a_screen_reader_hears_the_new_passage(opened, monkeypatch):
-    student, heard = opened(TASKS), []
-    monkeypatch.setattr(step_page, "announce", lambda _, text: heard.append(text))
+    listener, student = Listener(monkeypatch), opened(TASKS)
+    listener.hear(student.person)
     crash(student, 1)
-    assert heard == ["SECOND WAIT"]
+    assert listener.hear(student.person) == "SECOND. WAIT."
 
 
 def test_the_passage_follows_a_click_near_its_moment_on_the_play_bar(opened):

@@ -1,0 +1,120 @@
+"""A screen reader hears each new text once, and nothing that is covered."""
+
+import pytest
+from PySide6.QtGui import QAccessible
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.ui.base.qt import announcements
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
+from tests.ui.listener import Listener
+from tests.ui.teaching.lessons.lesson_panel import play
+from tests.ui.teaching.lessons.student import Student, look_ahead
+from tests.ui.user import quiet_session
+
+pytestmark = pytest.mark.slow
+
+PLAN = (
+    "---\ntitle: Class\n---\n\n- 5 min: Welcome.\n- 5 min: [Predict](lesson:mine#who-will-lead).\n"
+)
+
+
+@pytest.fixture
+def person(shared_window):
+    return shared_window.open(quiet_session())
+
+
+@pytest.fixture
+def hear(person, monkeypatch):
+    listener = Listener(monkeypatch)
+    person.window.controller.refresh()
+    listener.hear(person)
+    return lambda: listener.hear(person)
+
+
+def test_a_step_is_announced_once_with_its_task(person, hear):
+    Student(person, "why-agree")
+    heard = hear()
+    person.window.lessons.changed.emit()
+    heard += hear()
+    assert [heard.count(text) for text in ("One server", "sells the", "Book a seat")] == [1, 1, 1]
+
+
+def test_a_crash_does_not_announce_the_sentence_before_it(person, hear):
+    student = Student(person, "why-agree")
+    hear()
+    person.window.controller.dispatch(Crash(1))
+    heard = hear()
+    look_ahead(student)
+    play(person)
+    heard += hear()
+    assert heard.count("no other server can sell") == 1
+    assert "Ann" not in heard
+
+
+def test_a_verdict_is_announced_without_its_question(person, hear):
+    Student(person, "why-agree").go_to("one-side-continues")
+    assert "should have continued" in hear()
+    person.window.lessons.steps.answer(3)
+    play(person)
+    heard = hear()
+    assert heard.count("Correct") == heard.count("more than half") == 1
+    assert "should have continued" not in heard
+
+
+@pytest.mark.parametrize("is_playing", [False, True])
+def test_an_action_in_free_play_is_announced_once(person, hear, is_playing):
+    controller = person.window.controller
+    if is_playing:
+        controller.play()
+    controller.dispatch(Crash(2))
+    heard = hear()
+    controller.pause()
+    assert "S2" in heard
+    assert (heard + hear()).count(person.window.caption.sentence) == 1
+
+
+def test_each_step_in_free_play_is_announced(person, hear):
+    for _ in range(5):
+        person.window.controller.step()
+        assert hear().split() == person.window.caption.sentence.split()
+
+
+def test_a_repeated_refusal_is_announced_again(person, hear):
+    for _ in range(2):
+        person.window.controller.show_status("This is not possible.")
+        assert hear() == "This is not possible."
+
+
+def test_slides_announce_their_title_and_their_question(person, hear, tmp_path):
+    (tmp_path / "mine.md").write_text(HEAD + CRASH + PREDICTION, encoding="utf-8")
+    (tmp_path / "class.plan.md").write_text(PLAN, encoding="utf-8")
+    person.drop(tmp_path / "class.plan.md")
+    person.press("F11")
+    assert "Welcome" in hear()
+    person.press("PgDown")
+    assert hear().count("Will S1 lead again?") == 1
+
+
+def test_an_action_on_the_home_page_is_announced(person, hear):
+    buttons = person.home()
+    hear()
+    buttons["crash"].click()
+    assert "crash" in hear()
+
+
+def test_the_home_page_is_all_that_a_reader_finds_in_the_window(person):
+    window = QAccessible.queryAccessibleInterface(person.window)
+    assert window.childCount() > 1
+    person.home()
+    names = [window.child(at).text(QAccessible.Text.Name) for at in range(window.childCount())]
+    assert names == ["Home"]
+
+
+@pytest.mark.parametrize(("is_linux", "kind"), [(True, "ObjectShow"), (False, "Announcement")])
+def test_each_system_gets_one_event(person, monkeypatch, is_linux, kind):
+    sent = []
+    monkeypatch.setattr(announcements, "IS_LINUX", is_linux)
+    monkeypatch.setattr(announcements, "is_reader_active", lambda: True)
+    monkeypatch.setattr(QAccessible, "updateAccessibility", lambda event: sent.append(event.type()))
+    announcements.announce(person.window.caption, "Hello.")
+    assert sent == [QAccessible.Event[kind]]
