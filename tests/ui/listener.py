@@ -1,5 +1,8 @@
 """Records what raftviz announces to screen readers."""
 
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
 import pytest
 from PySide6.QtWidgets import QApplication
 
@@ -7,20 +10,31 @@ from raftviz.ui.base.qt import announcements
 from tests.ui.user import Person
 
 
-class Listener:
-    """Takes the place of a screen reader."""
+@contextmanager
+def listening(person: Person) -> Iterator[Callable[[], str]]:
+    """Yield a function that returns the announcements since its last call. No real time must pass."""
+    announcer, heard = person.window.announcer, list[str]()
 
-    def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        self._heard: list[str] = []
-        announcements.announced.clear()
-        monkeypatch.setattr(announcements, "is_reader_active", lambda: True)
-        monkeypatch.setattr(announcements, "_send", lambda _, text: self._heard.append(text))
-
-    def hear(self, person: Person) -> str:
-        """Return all announcements since the last call, without waiting for the announcer's timer."""
+    def hear() -> str:
         QApplication.processEvents()
-        if (timer := person.window.announcer.settling).isActive():
-            timer.stop()
-            timer.timeout.emit()
-        heard, self._heard = self._heard, []
-        return " ".join(heard)
+        if announcer.settling.isActive():
+            announcer.settling.stop()
+            announcer.settling.timeout.emit()
+        text = " ".join(heard)
+        heard.clear()
+        return text
+
+    intervals = {timer: timer.interval() for timer in (announcer.settling, announcer.lasting)}
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(announcements, "is_reader_active", lambda: True)
+        patch.setattr(announcements, "_send", lambda _, text: heard.append(text))
+        for timer in intervals:
+            timer.setInterval(3_600_000)
+        try:
+            announcer.settling.start()
+            hear()
+            yield hear
+        finally:
+            for timer, interval in intervals.items():
+                timer.stop()
+                timer.setInterval(interval)

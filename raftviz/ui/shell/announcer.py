@@ -134,11 +134,13 @@ class Announcer(QObject):
         event = point.explained if sentence == point.headline.sentence else None
         result = sentence, event and event.count
         is_changed, self._seen_result = result != self._seen_result, result
-        if is_changed:
+        if not session.playback.playing:
+            self.lasting.stop()
+        elif is_changed:
             self.lasting.start()
         has_acted, self._has_acted = self._has_acted, False
         is_urgent = (has_acted and is_changed) or controller.caption or point.headline.is_violation
-        if session.playback.playing and self.lasting.isActive() and not is_urgent:
+        if self.lasting.isActive() and not is_urgent:
             return ""
         told, self._told_result = self._told_result, result
         return sentence if result != told or (has_acted and event is None) else ""

@@ -6,7 +6,7 @@ from PySide6.QtGui import QAccessible
 from raftviz.core.sim.actions.types import Crash
 from raftviz.ui.base.qt import announcements
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.listener import Listener
+from tests.ui.listener import listening
 from tests.ui.teaching.lessons.lesson_panel import play
 from tests.ui.teaching.lessons.student import Student, look_ahead
 from tests.ui.user import quiet_session
@@ -20,15 +20,14 @@ PLAN = (
 
 @pytest.fixture
 def person(shared_window):
-    return shared_window.open(quiet_session())
+    yield shared_window.open(quiet_session())
+    shared_window.end_class()
 
 
 @pytest.fixture
-def hear(person, monkeypatch):
-    listener = Listener(monkeypatch)
-    person.window.controller.refresh()
-    listener.hear(person)
-    return lambda: listener.hear(person)
+def hear(person):
+    with listening(person) as hear:
+        yield hear
 
 
 def test_a_step_is_announced_once_with_its_task(person, hear):
@@ -113,8 +112,9 @@ def test_the_home_page_is_all_that_a_reader_finds_in_the_window(person):
 @pytest.mark.parametrize(("is_linux", "kind"), [(True, "ObjectShow"), (False, "Announcement")])
 def test_each_system_gets_one_event(person, monkeypatch, is_linux, kind):
     sent = []
-    monkeypatch.setattr(announcements, "IS_LINUX", is_linux)
-    monkeypatch.setattr(announcements, "is_reader_active", lambda: True)
-    monkeypatch.setattr(QAccessible, "updateAccessibility", lambda event: sent.append(event.type()))
-    announcements.announce(person.window.caption, "Hello.")
+    with monkeypatch.context() as patch:
+        patch.setattr(announcements, "IS_LINUX", is_linux)
+        patch.setattr(announcements, "is_reader_active", lambda: True)
+        patch.setattr(QAccessible, "updateAccessibility", lambda event: sent.append(event.type()))
+        announcements.announce(person.window.caption, "Hello.")
     assert sent == [QAccessible.Event[kind]]

@@ -128,6 +128,9 @@ def verdict_label(line: str, *, is_right: bool | None = None) -> QLabel:
         return text_label(line, tone="strong", scale=PROSE_SCALE)
     label = text_label(line, tone="good" if is_right else "broken", scale=PROSE_SCALE)
     label.setAccessibleDescription("Correct" if is_right else "Not correct")
+    # Screen readers can skip the tick and the cross.
+    words = line.lstrip("✓✗ ").removeprefix(f"{label.accessibleDescription()}.")
+    label.setAccessibleName(f"{label.accessibleDescription()}. {words}".strip())
     return label
 
 

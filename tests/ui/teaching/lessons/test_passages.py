@@ -19,7 +19,7 @@ from tests.teaching.lessons.sample_lessons import (
     REPAIR_HEAD,
     lesson_file,
 )
-from tests.ui.listener import Listener
+from tests.ui.listener import listening
 from tests.ui.teaching.lessons.lesson_panel import card, play, words
 from tests.ui.teaching.lessons.student import Student, look_ahead
 
@@ -185,11 +185,11 @@ def test_enter_opens_a_line_and_returns(opened):
         assert unfolded(student) == expected
 
 
-def test_a_screen_reader_hears_the_new_passage(opened, monkeypatch):
-    listener, student = Listener(monkeypatch), opened(TASKS)
-    listener.hear(student.person)
-    crash(student, 1)
-    assert listener.hear(student.person) == "SECOND. WAIT."
+def test_a_screen_reader_hears_the_new_passage(opened):
+    student = opened(TASKS)
+    with listening(student.person) as hear:
+        crash(student, 1)
+        assert hear() == "SECOND. WAIT."
 
 
 def test_the_passage_follows_a_click_near_its_moment_on_the_play_bar(opened):
