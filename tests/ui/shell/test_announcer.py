@@ -1,7 +1,9 @@
 """A screen reader hears each new text once, and nothing that is covered."""
 
 import pytest
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible
+from PySide6.QtTest import QTest
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.ui.base.qt import announcements
@@ -12,6 +14,43 @@ from tests.ui.teaching.lessons.student import Student, look_ahead
 from tests.ui.user import quiet_session
 
 pytestmark = pytest.mark.slow
+
+LESSON = """---
+title: Seats
+servers: 3
+seed: 1
+cluster: machine=seats no_op=off
+start: |
+  timeout S1
+  until leader == S1 within 2s
+  request "book Ann" to S1 from C1
+  until waiting == 0 and logs_agree and messages == 0 within 1s
+---
+# One server
+S1 sells the seats.
+
+```{until} Book a seat.
+received("seat 2")
+```
+```{attempt} Now no other server can sell a seat.
+crashed(S1)
+```
+```{solution}
+request "book Bob" to S1 from C2
+until answered >= 2 within 1s
+```
+# One side {#one-side-continues}
+```{do}
+partition S1 S2 | S3
+```
+```{point} Choose the servers that should have continued.
+servers: all
+where: reaches_majority(it)
+because: They are more than half.
+```
+# End
+That is all.
+"""
 
 PLAN = (
     "---\ntitle: Class\n---\n\n- 5 min: Welcome.\n- 5 min: [Predict](lesson:mine#who-will-lead).\n"
@@ -25,21 +64,27 @@ def person(shared_window):
 
 
 @pytest.fixture
+def open_lesson(person, tmp_path):
+    (tmp_path / "seats.md").write_text(LESSON, encoding="utf-8")
+    return lambda: Student(person, str(tmp_path / "seats.md"))
+
+
+@pytest.fixture
 def hear(person):
     with listening(person) as hear:
         yield hear
 
 
-def test_a_step_is_announced_once_with_its_task(person, hear):
-    Student(person, "why-agree")
+def test_a_step_is_announced_once_with_its_task(person, hear, open_lesson):
+    open_lesson()
     heard = hear()
     person.window.lessons.changed.emit()
     heard += hear()
     assert [heard.count(text) for text in ("One server", "sells the", "Book a seat")] == [1, 1, 1]
 
 
-def test_a_crash_does_not_announce_the_sentence_before_it(person, hear):
-    student = Student(person, "why-agree")
+def test_a_crash_does_not_announce_the_sentence_before_it(person, hear, open_lesson):
+    student = open_lesson()
     hear()
     person.window.controller.dispatch(Crash(1))
     heard = hear()
@@ -50,14 +95,24 @@ def test_a_crash_does_not_announce_the_sentence_before_it(person, hear):
     assert "Ann" not in heard
 
 
-def test_a_verdict_is_announced_without_its_question(person, hear):
-    Student(person, "why-agree").go_to("one-side-continues")
+def test_a_verdict_is_announced_without_its_question(person, hear, open_lesson):
+    open_lesson().go_to("one-side-continues")
     assert "should have continued" in hear()
     person.window.lessons.steps.answer(3)
     play(person)
     heard = hear()
     assert heard.count("Correct") == heard.count("more than half") == 1
     assert "should have continued" not in heard
+
+
+def test_tab_begins_at_the_first_button_whenever_it_enters_the_cards(person):
+    logs, reached = person.window.logs, []
+    for _ in range(2):
+        person.window.canvas.setFocus()
+        logs.setFocus(Qt.FocusReason.TabFocusReason)
+        QTest.keyClick(logs, Qt.Key.Key_Tab)
+        reached += [thing.key for thing in logs.moves.things() if thing.selected]
+    assert reached[0] == reached[1]
 
 
 @pytest.mark.parametrize("is_playing", [False, True])

@@ -49,7 +49,9 @@ def _send(source: QWidget, text: str) -> None:
         notification = Notification(source)
         notification.hide()
         notification.setAccessibleName(text)
-        QTimer.singleShot(_KEPT_MS, notification, notification.deleteLater)
+        expiry = QTimer(notification)
+        expiry.timeout.connect(notification.deleteLater)
+        expiry.start(_KEPT_MS)
         event = QAccessibleEvent(notification, QAccessible.Event.ObjectShow)
     else:
         event = QAccessibleAnnouncementEvent(source, text)

@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
+from raftviz.ui.base.qt.accessibility import ANNOUNCED
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
@@ -119,6 +120,7 @@ class StepCard(QFrame):
 
     def __init__(self, title: str, *parts: Item | StretchedItem, asks: bool = False) -> None:
         super().__init__()
+        self.setProperty(ANNOUNCED, "true")
         self.setProperty("block", "question" if asks else "plain")
         self.setAccessibleName(title)
         self.column = column_layout(self, margins=(14, 10, 14, 12), spacing=8)

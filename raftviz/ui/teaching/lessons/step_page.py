@@ -8,7 +8,7 @@ from shiboken6 import delete
 from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.qt.announcements import announce, visible_texts
+from raftviz.ui.base.qt.announcements import announce, is_reader_active, visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -204,7 +204,7 @@ class StepPage(StepArea):
     def focusInEvent(self, event: QFocusEvent) -> None:
         """If the student returns with Shift+Tab, let screen readers read the step again."""
         super().focusInEvent(event)
-        if event.reason() is Qt.FocusReason.BacktabFocusReason:
+        if event.reason() is Qt.FocusReason.BacktabFocusReason and is_reader_active():
             QTimer.singleShot(0, self, lambda: announce(self, " ".join(visible_texts(self))))
 
     @property

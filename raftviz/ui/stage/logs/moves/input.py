@@ -8,6 +8,7 @@ from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,
     QContextMenuEvent,
+    QFocusEvent,
     QKeyEvent,
     QMouseEvent,
     QRegularExpressionValidator,
@@ -34,6 +35,8 @@ from raftviz.ui.stage.model.cards.offers import BoardCommand
 from raftviz.ui.stage.offer_menu import offer_menu
 
 _Key = Qt.Key
+
+_TAB_REASONS = Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason
 
 _CAN_GO_WRONG = (acts.ReachVoters, acts.Copy, acts.Release)
 
@@ -120,13 +123,18 @@ class RowsInput(QObject):
         )
         return self.words(offer) + hint
 
+    def _spoken_words(self, offer: MoveOffer) -> str:
+        """Lessons call the button for a write by its sign, so its description has the sign."""
+        is_write = offer.move is BoardCommand.WRITE or isinstance(offer.move, acts.Request)
+        return f"{self.words(offer)}\nThe “+” on the card" if is_write else self.words(offer)
+
     def things(self) -> list[Thing]:
         """Return the offers as buttons for screen readers."""
         role, focused = QAccessible.Role.Button, self._focused_offer
         return [
             Thing(
                 offer.key,
-                self.words(offer),
+                self._spoken_words(offer),
                 offer.box,
                 partial(self._take, offer),
                 {},
@@ -197,6 +205,9 @@ class RowsInput(QObject):
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if isinstance(event, QFocusEvent) and event.gotFocus() and event.reason() in _TAB_REASONS:
+            self._focused = None  # Otherwise Tab would skip the offers up to the last used one.
+            self._repaint()
         if isinstance(event, QContextMenuEvent):
             return self._handle_context_menu(event)
         if not isinstance(event, QKeyEvent | QMouseEvent) and event.type() != QEvent.Type.Leave:
