@@ -160,7 +160,7 @@
     }
   }
 
-  // One branch: its stage with the ring and the logs, its sentence, its story and its timeline
+  // One branch: its stage with the ring and the logs, its sentence, its chronicle and its timeline
 
   class Pane {
     constructor(pane) {
@@ -483,7 +483,7 @@
 
   // Texts and questions
 
-  let slide, panes, story, time, playing, frameAt, request, restRequest;
+  let slide, panes, textCard, time, playing, frameAt, request, restRequest;
   /** Whether the reader came here for the last event itself, such as by a step, and not by time. */
   let isOnEvent = false;
   /** Whether a step button has led here. It goes past a disk write, so the sentence tells the cause of the write. */
@@ -578,8 +578,8 @@
       if (!passage.question) return prose(passage.text);
       return isDueQuestion(passage) ? questionCard(passage) : element("p.muted", "Play the run. It stops for a question.");
     });
-    story.replaceChildren(...(note ? [element("p", note)] : []), ...parts);
-    story.hidden = !story.firstChild;
+    textCard.replaceChildren(...(note ? [element("p", note)] : []), ...parts);
+    textCard.hidden = !textCard.firstChild;
   }
 
   // The column of a lesson. A text is unfolded only beside its own moment.
@@ -636,10 +636,10 @@
     });
     const way = opened ? element("p", button("button.read-on", () => restAt(opened.from), "Return")) : "";
     const finished = data.slides.slice(0, $("slide").selectedIndex + 1).filter((step) => step.isFinished && step.lesson === slide.lesson);
-    const hadFocus = story.contains(document.activeElement);
+    const hadFocus = textCard.contains(document.activeElement);
     const lines = foldedLines(texts.filter((text) => !unfolded.includes(text)), reopen);
-    story.replaceChildren(lines, ...sections, way, next ? openWork(next) : "", panes[0].band, proofLines(finished.flatMap((step) => step.proof)));
-    if (hadFocus) (story.querySelector(".read-on") ?? story).focus({ preventScroll: true });
+    textCard.replaceChildren(lines, ...sections, way, next ? openWork(next) : "", panes[0].band, proofLines(finished.flatMap((step) => step.proof)));
+    if (hadFocus) (textCard.querySelector(".read-on") ?? textCard).focus({ preventScroll: true });
   }
 
   // Choices. Each choice is a slide of its own, which begins at its fork.
@@ -719,7 +719,7 @@
     moveTo(time, panes[0], panes[0].count);
     isAtRest = true;
     showStory();
-    if (time) story.scrollIntoView({ block: "nearest" });
+    if (time) textCard.scrollIntoView({ block: "nearest" });
   }
 
   function go(at, pane, count, isEvent = false) {
@@ -753,7 +753,7 @@
   function play() {
     const [last, end] = limit();
     if (time >= end && panes[0].count >= Math.min(last, panes[0].times.length - 1)) {
-      if (question()) return story.querySelector(".choices > *")?.focus();
+      if (question()) return textCard.querySelector(".choices > *")?.focus();
       moveTo(0, panes[0], 0);
       if (forkHere()) return offer(forkHere());
     }
@@ -785,7 +785,7 @@
     moveTo(...(stop || [at]));
     if (stop || time >= slide.duration) [playing, isAtRest] = [false, true];
     show();
-    if (stop && next) story.scrollIntoView({ block: "nearest" });
+    if (stop && next) textCard.scrollIntoView({ block: "nearest" });
     request = requestAnimationFrame(frame);
   }
 
@@ -840,13 +840,13 @@
     chooser.setAttribute("aria-label", "Choices");
     chooser.setAttribute("aria-live", "polite");
     panes = slide.panes.map((pane) => new Pane(pane));
-    story = Object.assign(element("section.card.story"), { tabIndex: -1 });
-    story.setAttribute("aria-live", "polite");
+    textCard = Object.assign(element("section.card.story"), { tabIndex: -1 });
+    textCard.setAttribute("aria-live", "polite");
     const [only, other] = panes;
     const column = (...parts) => element("div.column", ...parts);
     const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
     const { cluster, timeline, chapters } = only.parts;
-    const parts = other ? [...panes.flatMap((pane) => pane.bugCards), story, ...panes.map(whole)] : [column(cluster, timeline), column(chooser, ...only.bugCards, story, ...only.cards.toReversed(), chapters)];
+    const parts = other ? [...panes.flatMap((pane) => pane.bugCards), textCard, ...panes.map(whole)] : [column(cluster, timeline), column(chooser, ...only.bugCards, textCard, ...only.cards.toReversed(), chapters)];
     Object.assign($("main"), { className: other ? "pair" : slide.hasCluster ? "" : "alone" }).replaceChildren(...parts);
     write($("title"), slide.title);
     $("controls").hidden = $("legend").hidden = !slide.hasCluster;
