@@ -133,6 +133,17 @@ def test_each_step_in_free_play_is_announced(person, hear):
         assert hear().split() == person.window.caption.sentence.split()
 
 
+@pytest.mark.usefixtures("hear")
+def test_the_running_time_is_painted_without_an_event_for_readers(person):
+    button = person.window.play_bar.time
+    person.window.controller.play()
+    name, picture = button.text(), button.grab().toImage()
+    person.session.tick(0.1)
+    button.show_time(person.session)
+    assert button.text() == name
+    assert button.grab().toImage() != picture
+
+
 def test_a_repeated_refusal_is_announced_again(person, hear):
     for _ in range(2):
         person.window.controller.show_status("This is not possible.")

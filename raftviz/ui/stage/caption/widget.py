@@ -155,6 +155,8 @@ class Caption(QFrame):
         texts = column_layout(None, *lines, margins=0, spacing=0)
         self.age = text_label(tone="muted", wraps=False)
         """Says how old the event is. Its width is fixed, so that the sentence never wraps again for it."""
+        # Without a fixed name, the label would send an event to screen readers in each frame.
+        self.age.setAccessibleName("Age of the event")
         for label in (self._why, self.age):
             label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self._links = column_layout(None, None, self._why, self.age, None, margins=0, spacing=0)

@@ -5,15 +5,16 @@ from collections.abc import Callable, Iterable
 from fractions import Fraction
 from functools import partial
 
-from PySide6.QtCore import QEvent, QSize, Qt
+from PySide6.QtCore import QEvent, QSize, Qt, QTimer
 from PySide6.QtGui import QAction, QActionGroup, QShowEvent
-from PySide6.QtWidgets import QMenu, QToolButton
+from PySide6.QtWidgets import QMenu, QStyleOptionToolButton, QToolButton
 
 from raftviz.core.session.history_cursor import SimultaneousEvents
 from raftviz.core.session.playback import SPEEDS, Playback, speed_text
 from raftviz.core.session.session import LiveState, Session
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.qt import announcements
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.stage.playback.slider_model import move_ends
 
@@ -95,8 +96,13 @@ class TimeButton(SteadyButton):
     far. If it became narrower, Qt would have to lay out the window again.
     """
 
+    _painted = ""
+
     def __init__(self, commands: Iterable[QAction]) -> None:
         super().__init__(_LEAST_DIGITS, "time")
+        self._renaming = QTimer(self, singleShot=True, interval=1_000)
+        """Each ``setText`` is an event for screen readers. With one in each frame, Orca drops announcements."""
+        self._renaming.timeout.connect(self._rename)
         self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         menu = QMenu(self)
         menu.addActions(list(commands))
@@ -118,10 +124,25 @@ class TimeButton(SteadyButton):
         text = session.history.times.text(session.time_us)
         if ends := move_ends(session.moment):
             text = f"move {bisect_left(ends, session.count)} of {len(ends) - 1}"
-        self.setText(text)
+        self._painted = text
+        if session.playback.playing and announcements.is_reader_active():
+            self.update()
+            if not self._renaming.isActive():
+                self._renaming.start()
+        else:
+            self._rename()
         if len(text) > len(self.longest):
             self.longest = text
             self._fit()
+
+    def _rename(self) -> None:
+        self.setText(self._painted)
+
+    @guarded
+    def initStyleOption(self, option: QStyleOptionToolButton) -> None:
+        """Paint the current time, even if screen readers still know an earlier one."""
+        super().initStyleOption(option)
+        option.text = self._painted
 
     def _fit(self) -> None:
         self.setFixedSize(self.sizeHint())

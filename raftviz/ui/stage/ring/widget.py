@@ -248,7 +248,7 @@ class ClusterCanvas(RingDisplay):
         if self._by_keys and self._selected_server() is None:
             self._select_neighbor(-1 if reason is backwards else 1, wrap=True)
         elif self._by_keys and (server := self._selected_server()):
-            say_selected(self, PickedServer(server))
+            say_selected(self, PickedServer(server.id))
         super().focusInEvent(event)
 
     @guarded
