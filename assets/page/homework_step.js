@@ -50,11 +50,11 @@ class StepView {
     this.sentence = element("p.sentence");
     this.sentence.setAttribute("aria-live", "polite");
     this.stage = new HomeworkStage();
-    this.texts = Object.assign(element("div.story"), { tabIndex: 0 });
+    this.textCard = Object.assign(element("div.story"), { tabIndex: 0 });
     this.main = Object.assign(element("button.primary"), { id: "go" });
     this.later = button("button.later", links.later, "Answer later");
     const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
-    const lesson = element("section.card.lesson", this.texts, this.sentence, element("div.row", back, this.later, this.main));
+    const lesson = element("section.card.lesson", this.textCard, this.sentence, element("div.row", back, this.later, this.main));
     $("main").replaceChildren(...(this.parts[0].rest ? [this.stage.node, lesson] : [lesson]));
     const answered = this.parts.findLastIndex((part) => this.answerTo(part) !== undefined);
     if (answered < 0) this.open(0);
@@ -104,9 +104,9 @@ class StepView {
   }
 
   showColumn(passage, lines = "", proof = "") {
-    this.texts.replaceChildren(element("h2", this.step.title), lines, passage, proof);
+    this.textCard.replaceChildren(element("h2", this.step.title), lines, passage, proof);
     const first = passage.querySelector(".verdict") ?? passage;
-    this.texts.scrollTop = Math.min(first.offsetTop, passage.offsetTop + passage.offsetHeight - this.texts.clientHeight);
+    this.textCard.scrollTop = Math.min(first.offsetTop, passage.offsetTop + passage.offsetHeight - this.textCard.clientHeight);
     this.later.hidden = true;
     this.say({});
   }
