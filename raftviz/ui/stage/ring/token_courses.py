@@ -38,6 +38,7 @@ Searching all combinations of courses would take too long. So ``with_courses`` p
    that it remains. So a trapped token moves towards another neighbor, which may have room to give way.
 
 After ``_MOST_TURNS``, the attempt with the fewest meetings wins, so tokens can still overlap in a crowd.
+So can the requests of an isolated server, because their lanes end at the tear.
 
 A visible token must not jump to its new course, so ``continued`` fades out the difference over a few steps.
 This can pull the token back a little, though never behind the place at which its course changed.

@@ -10,6 +10,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.model.slide_contents import slide_contents
 from raftviz.ui.stage.slide_outline import SlideOutline, slide_outline
 from raftviz.ui.stories.session import ContinuationSession
 
@@ -47,7 +48,7 @@ class SlideOutlines:
                     sentences.append(stop.sentence)
                     yield
             selected = slide.moment.selected if slide.moment else None
-            outline = slide_outline(frames, sentences, selected) if frames else None
+            outline = slide_outline(slide_contents(frames, sentences, selected)) if frames else None
             self._found.setdefault(key, outline)
         return self._found[key]
 
@@ -65,9 +66,9 @@ class SlideOutlines:
 def story_outline(story: HistoryCursor) -> SlideOutline:
     """Return one layout for all scenes of a story. Any other run has only its displayed position."""
     if not isinstance(story, ContinuationSession):
-        return slide_outline([_frame_at(story, story.cursor)], [""])
+        return slide_outline(slide_contents([_frame_at(story, story.cursor)], [""]))
     frames = [_frame_at(story, stop, story.harms) for stop in story.stops]
-    return slide_outline(frames, [""] * len(frames))
+    return slide_outline(slide_contents(frames, [""] * len(frames)))
 
 
 def _frame_at(

@@ -24,7 +24,6 @@ def figure_table(state: StageState, labels: Sequence[str] = ()) -> LogsTable:
         tuple(rows),
         table.extent,
         table.commit,
-        details=table.details | {"terms"},
         harm=attrs.evolve(table.harm, receipts=()),
         has_commands=False,
         has_serials=table.has_serials,

@@ -21,7 +21,6 @@ from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
-from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy import Viewpoint
@@ -127,7 +126,6 @@ class LogsTable:
     extent: Extent
     commit: CommitBracket = attrs.Factory(CommitBracket)
     focus: LogsFocus = attrs.Factory(LogsFocus)
-    details: Details = USUAL_DETAILS
     harm: Harm = NO_HARM
     you: int = 0
     machine_title: str = ""
@@ -144,7 +142,6 @@ class LogsTable:
     has_roles: bool = True
     tells_election: bool = attrs.field(default=False, eq=False)
     receipts: tuple[Receipt, ...] = ()
-    election: ShownElection | None = attrs.field(default=None, eq=False)
     selected_check: ConsistencyCheck | None = None
     """The entries that the receiver of the selected request will compare."""
     faults: str = ""
@@ -287,7 +284,6 @@ def logs_table(
         extent,
         commit_bracket(moment, different, extent.conflicts) if has_commits else CommitBracket(),
         focus,
-        details,
         state.harm,
         has_terms="terms" in details,
         has_serials="sessions" in details,
@@ -300,7 +296,6 @@ def logs_table(
         has_sessions=bool(title)
         and ("sessions" in details or any(row.body.skipped for row in rows)),
         receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),
-        election=election,
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
@@ -359,7 +354,6 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     return LogsTable(
         tuple(rows),
         extent,
-        details=details,
         you=you,
         has_terms="terms" in details,
         has_serials="sessions" in details,

@@ -1,0 +1,62 @@
+"""All that the stops of a slide show."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from raftviz.core.session.selection import Picked
+from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.state import RingOutline, StageState, has_busy_client, outlined
+
+
+class SlideContents(NamedTuple):
+    """What has a place on the ring, the cards of each stop, and whether any stop shows them."""
+
+    ring: RingOutline
+    tables: Sequence[LogsTable]
+    has_cards: bool
+
+
+def slide_contents(
+    frames: Sequence[StageFrame], sentences: Sequence[str], selected: Picked | None = None
+) -> SlideContents:
+    """Return the contents for the frames of all stops, and the teacher's sentence at each of them."""
+    states = [frame.state for frame in frames]
+    ring = _ring_outline(states, has_bystanders=_are_bystanders(states, sentences))
+    tables = [logs_table(outlined(frame.state, ring), frame.subject, selected) for frame in frames]
+    has_cards = any(
+        table.you
+        or (
+            (table.last_index or "voted_for" in state.details)
+            and not state.moment.secrecy.hides_cards
+        )
+        for state, table in zip(states, tables, strict=True)
+    )
+    return SlideContents(ring, tables, has_cards)
+
+
+def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> RingOutline:
+    split = [state for state in states if state.setting.ring_groups]
+    groups = split[-1].setting.ring_groups if split else ()
+    # A later contact replaces an earlier one, and a contact during the partition replaces all others.
+    clients = [client for state in (*states, *split) for client in state.clients]
+    contacts = {client.id: client.contact for client in clients if not client.is_idle}
+    return RingOutline(
+        max((tuple(state.cluster.hosts) for state in states), key=len),
+        () if has_bystanders else tuple(contacts.items()),
+        tuple({client.id for client in clients if client.is_broken and not client.is_passenger}),
+        groups,
+        max(("".join(state.setting.bug_words[:1]) for state in states), key=len),
+        has_bystanders,
+    )
+
+
+def _are_bystanders(states: Sequence[StageState], sentences: Sequence[str]) -> bool:
+    """Return whether the clients are passengers who got their tickets earlier, and whom no sentence mentions."""
+    rows = {state.clients for state in states if not state.moment.secrecy.viewpoint}
+    if len(rows) != 1 or not all(sentences) or any(map(has_busy_client, states)):
+        return False
+    clients, text = rows.pop(), " ".join(sentences).casefold()
+    words = "ticket", "seat", "passenger", "client", *(client.name for client in clients)
+    is_mentioned = any(word.casefold() in text for word in words)
+    return not is_mentioned and all(client.is_passenger for client in clients)
