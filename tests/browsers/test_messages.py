@@ -7,7 +7,7 @@ from selenium.webdriver import Keys
 
 from raftviz.core.explain.point import resting_point
 from raftviz.core.sim.units import ms
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.page import TEXT_SCALE
 from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures

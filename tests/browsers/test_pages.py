@@ -29,8 +29,8 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import REST_MS, MotionClock
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.teaching.share.page import TEXT_SCALE
 from tests.browsers.browser import LAPTOP, PHONE, Browser
 from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started

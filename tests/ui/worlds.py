@@ -20,8 +20,8 @@ from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
-from raftviz.ui.stage.ring_pictures import RingPictures
 from raftviz.ui.stage.timeline.index import TimelineIndex
 
 SIZE = (1000.0, 700.0)

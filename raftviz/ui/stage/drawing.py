@@ -12,8 +12,8 @@ from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.painter import logs_room, paint_logs
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
-from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 
 _FONT_PX = 13
 

@@ -29,8 +29,8 @@ from raftviz.ui.stage.model.state import (
     stage_state,
     without_bug_badge,
 )
+from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-from raftviz.ui.stage.ring_pictures import beside_ring
 from raftviz.ui.stage.slide_outline import SlideOutline
 
 

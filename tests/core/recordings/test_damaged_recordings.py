@@ -43,8 +43,8 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import item_details, item_lines
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import described_signs, ring_text
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
 from raftviz.ui.stage.timeline.scene import timeline_picture
 from tests.as_text import as_text

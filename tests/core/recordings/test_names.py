@@ -20,7 +20,7 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tooltips import item_lines
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.as_text import as_text
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played

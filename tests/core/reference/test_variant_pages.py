@@ -28,7 +28,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.catalog import all_lessons
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import rules_lines
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do
 from tests.ui.stage.descriptions import summary

@@ -7,7 +7,7 @@ from raftviz.ui.stage.model.cards.tooltips import card_details, cell_details
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import screen_reader_text
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 
 
 def summary(moment) -> str:

@@ -24,7 +24,7 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.ring import shown_clients
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.teaching.decisions.cards import DecisionCard
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.stage.resting.pictures import pictures_of_round

@@ -22,7 +22,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.core.sim.worlds import a_world, do, played, run
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.client_check import is_ticket

@@ -36,7 +36,7 @@ from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import item_lines
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.session.sample_runs import shipped as played
 from tests.course import shipped_lessons

@@ -16,8 +16,8 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.painter import Painter
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 from tests.ui.stage.descriptions import row_words, summary
 from tests.ui.teaching.share.pages import everything_in, write_page

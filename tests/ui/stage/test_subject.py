@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 
 
 def run(statements):

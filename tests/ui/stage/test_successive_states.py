@@ -8,7 +8,7 @@ import pytest
 from raftviz.ui.stage.model import bursts
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring_pictures import RingPictures
+from raftviz.ui.stage.ring.frames import RingPictures
 from tests.core.sim.worlds import led_by, played
 from tests.ui.stage.logs.tables import moments
 from tests.ui.stage.random_runs import random_run, random_sale

@@ -17,8 +17,8 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.rules.story import LEAST_PICTURE_PX
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
-from raftviz.ui.stage.ring_pictures import cluster_picture
 
 
 class QuorumRing(QWidget):

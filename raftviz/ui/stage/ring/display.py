@@ -18,11 +18,11 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_input import PictureInput
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.stage.ring_pictures import RingPictures
 
 
 class RingDisplay(QWidget):

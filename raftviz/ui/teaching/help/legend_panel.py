@@ -19,9 +19,9 @@ from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_timers
 from raftviz.ui.stage.timeline.scene import TimelinePicture

@@ -23,9 +23,9 @@ from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.state import quieted
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.ring.picture import Marks
 from raftviz.ui.stage.ring.screen_reader_text import ring_text
-from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page_panels import PagePanels

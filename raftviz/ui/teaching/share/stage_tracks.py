@@ -12,7 +12,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.model.state import StageState, quieted, stage_state, without_bug_badge
-from raftviz.ui.stage.ring_pictures import beside_ring
+from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import Drawings, Track
 from raftviz.ui.teaching.share.log_tracks import LogTracks

@@ -24,8 +24,8 @@ from raftviz.ui.stage.logs.painter import paint_logs
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
-from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart

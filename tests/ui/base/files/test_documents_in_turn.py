@@ -10,7 +10,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files.session_file import SessionFile
 from raftviz.resources import lesson_path
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.extras.report.sample_logs import IDS, write_etcd_logs
 from tests.ui.user import quiet_session
 

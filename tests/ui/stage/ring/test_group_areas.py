@@ -14,9 +14,9 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface, qt_path, qt_pen
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.group_areas import draw_groups, groups_sign
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.core.explain.moments import REFUSED
 from tests.core.sim.whiteboards import board, play
 

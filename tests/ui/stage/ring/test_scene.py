@@ -21,12 +21,12 @@ from raftviz.ui.stage.model.cards.waits import waits_of
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
+from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.shapes import outlines
-from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.stage.descriptions import item_lines, summary
 from tests.ui.worlds import (

@@ -12,7 +12,7 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
+from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.worlds import played
 from tests.ui.stage.descriptions import row_words

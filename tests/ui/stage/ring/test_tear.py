@@ -13,10 +13,10 @@ from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring_order import with_neighbors
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.planned_partition import PlannedPartition
-from raftviz.ui.stage.ring_pictures import cluster_picture
 from tests.core.sim.worlds import a_world, do, played
 from tests.ui.worlds import now, picture
 

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.history import Moment
-from raftviz.ui.stage.ring_pictures import RingPictures
+from raftviz.ui.stage.ring.frames import RingPictures
 from tests.core.sim.worlds import do, played
 from tests.ui.stage.random_runs import every_moment, random_run
 from tests.ui.worlds import frame_at, now

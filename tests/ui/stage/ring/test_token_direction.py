@@ -5,8 +5,8 @@ from itertools import pairwise
 import pytest
 from msgspec.structs import replace
 
+from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.token_courses import continued, with_courses
-from raftviz.ui.stage.ring_pictures import RingPictures
 from tests.core.sim.worlds import played
 from tests.ui.worlds import frame_at, now
 

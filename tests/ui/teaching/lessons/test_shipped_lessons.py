@@ -11,7 +11,7 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.system.worker_pools import InlinePool
 from raftviz.tools.experiments.failover import Measurement
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.stage.ring_pictures import cluster_picture
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.ui.stage.logs.tables import table_at
 from tests.ui.teaching.lessons.student import Student

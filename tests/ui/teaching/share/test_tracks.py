@@ -26,7 +26,7 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring_pictures import beside_ring, cluster_picture
+from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.teaching.share import log_tracks, sentence_tracks
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE

@@ -20,8 +20,8 @@ from raftviz.ui.stage.logs.rooms import lesson_room
 from raftviz.ui.stage.logs.words import cards_text
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import ring_text
-from raftviz.ui.stage.ring_pictures import cluster_picture
 
 PAGE_WIDTH = 680
 """The width of the text and of the pictures in a handout, in pixels of 1/96 inch."""
