@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.qt import announcements
-from raftviz.ui.base.qt.announcements import announce, announced, visible_texts
+from raftviz.ui.base.qt.announcements import announce_news, visible_texts
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import with_full_stop
@@ -26,7 +26,8 @@ LESSON_KEYS = (
     "Enter presses a button, or opens the actions of a server."
 )
 
-_SETTLING_MS = 150
+_SETTLING_MS = 400
+"""Orca drops notifications while it is busy with the events of a new page."""
 
 _LASTING_MS = 2_500
 """During playback, a sentence is announced after it has stayed for this time. Otherwise speech would lag."""
@@ -63,6 +64,7 @@ class Announcer(QObject):
             window.statusBar().messageChanged,
         ):
             signal.connect(self._note_change)
+        self._lessons.changed.connect(self._wait_again)
         context.session.said.connect(self._note_message)
 
     def _follow(self, controller: SessionController) -> None:
@@ -73,6 +75,10 @@ class Announcer(QObject):
 
     def _note_change(self) -> None:
         if announcements.is_reader_active() and not self.settling.isActive():
+            self.settling.start()
+
+    def _wait_again(self) -> None:
+        if self.settling.isActive():
             self.settling.start()
 
     def _note_action(self) -> None:
@@ -96,9 +102,7 @@ class Announcer(QObject):
         if self._message != before:
             news.append(self._message)
         texts = dict.fromkeys(" ".join(text.split()) for text in news if text)
-        unsaid = (text for text in texts if not any(text in said for said in announced))
-        announce(source, " ".join(map(with_full_stop, unsaid)))
-        announced.clear()
+        announce_news(source, map(with_full_stop, texts))
 
     def _news_of_workbench(self) -> list[str]:
         window, run = self._window, self._lessons.run

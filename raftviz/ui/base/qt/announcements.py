@@ -4,8 +4,7 @@ Each text is sent as one event, so no reader can speak it twice. Windows and mac
 Orca 43 ignores that event, but reads a notification that appears. So Linux gets a notification instead.
 """
 
-from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from PySide6.QtCore import QTimer
 from PySide6.QtGui import (
@@ -25,8 +24,8 @@ UNSPOKEN = "unspoken"
 _KEPT_MS = 60_000
 """A reader asks for the text some time after the event, so each notification is kept for this time."""
 
-announced: deque[str] = deque(maxlen=8)
-"""The latest announcements. The ``Announcer`` of the window does not repeat them, and clears this list."""
+_LATEST = "latest_announcement"
+"""The property in which a window keeps its latest announcement."""
 
 
 def is_reader_active() -> bool:
@@ -40,8 +39,15 @@ def announce(widget: QWidget, text: str) -> None:
         return
     front = cover_of(widget.window()) or widget.window()
     if front.isAncestorOf(widget):
-        announced.append(" ".join(text.split()))
+        widget.window().setProperty(_LATEST, " ".join(text.split()))
         _send(front, text)
+
+
+def announce_news(widget: QWidget, texts: Iterable[str]) -> None:
+    """Announce these sentences together, except what a widget has just announced itself."""
+    latest = widget.window().property(_LATEST) or ""
+    announce(widget, " ".join(text for text in texts if text.rstrip(".") not in latest))
+    widget.window().setProperty(_LATEST, "")
 
 
 def _send(source: QWidget, text: str) -> None:

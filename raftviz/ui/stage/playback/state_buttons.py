@@ -96,7 +96,7 @@ class TimeButton(SteadyButton):
     far. If it became narrower, Qt would have to lay out the window again.
     """
 
-    _painted = ""
+    _painted = _description = ""
 
     def __init__(self, commands: Iterable[QAction]) -> None:
         super().__init__(_LEAST_DIGITS, "time")
@@ -111,13 +111,13 @@ class TimeButton(SteadyButton):
 
     def show_session(self, session: Session) -> None:
         """Show the current time on the button, and the current event's number in the tooltip."""
-        self.show_time(session)
         events = f"Event {session.count:,} of {session.moment.known_count:,}"
         words = f"{events}{instant_words(session.at_this_instant)}"
-        if words != self.accessibleDescription():
+        if words != self._description:
             order = f"\n{ORDER}" if words != events else ""
             self.setToolTip(native_keys("Go to another time   Ctrl+G") + f"\n{words}{order}")
-            self.setAccessibleDescription(words)
+            self._description = words
+        self.show_time(session)
 
     def show_time(self, session: Session) -> None:
         """Show the current time on the button."""
@@ -137,6 +137,8 @@ class TimeButton(SteadyButton):
 
     def _rename(self) -> None:
         self.setText(self._painted)
+        if self._description != self.accessibleDescription():
+            self.setAccessibleDescription(self._description)
 
     @guarded
     def initStyleOption(self, option: QStyleOptionToolButton) -> None:
