@@ -103,7 +103,9 @@ CONCLUSION = re.compile(
 COUNT = re.compile(r"needs|confirmed (by|yet)|waits (for|to|until)|is enough|does not count")
 """What a card concludes about the progress of its server."""
 
-SETTING = re.compile(r"the bug “[^”]*”|between commit and apply|applies committed entries after")
+SETTING = re.compile(
+    r"the bug “[^”]*”|Bug: [^.]*|between commit and apply|applies committed entries after"
+)
 """The names of settings are facts."""
 
 
