@@ -29,6 +29,7 @@ CONTROLLERS = (
     "ring.controller",
     "ring.dialogs",
     "ring.display",
+    "ring.frames",
     "ring.members_dialog",
     "ring.partition_planner",
     "ring.planned_partition",

@@ -4,7 +4,7 @@ A lesson may say "S1 has no votes yet". After the student's next move, this sent
 folds its text into one line, which the student can click to see the text with its picture again. Two rules apply:
 
 1. A text is unfolded only while the picture shows its moment.
-2. The lesson itself never leaves an unread text. Only the student does.
+2. Only an action of the student can fold a text that is still unread.
 
 Texts and moments
 -----------------
@@ -31,7 +31,7 @@ Passage 1 asks who wins an election. Passage 2 crashes the winner, and then sets
     clicks narration 1  the candidates         narration 1
     clicks Return       the crashed leader     narration 2, with the task
 
-In the second row, the progress has already reached passage 2. But showing the crash would fold the result
+In the second row, the answer has finished passage 1. But showing the crash would fold the result
 before the student could read it. So passage 2 ``waits``, which is rule 2. A passage that needs no other picture
 appears together with the result.
 

@@ -25,7 +25,7 @@ crosses the lane, so our token (o) waits and then catches up::
 ``_taken`` marks the cells of another token. These cells are expensive but allowed, so that a course always exists.
 Meeting the *dot* of a heartbeat costs much less. Small costs for an uneven speed and for the distance from the
 diagonal keep the motion calm. ``_path`` finds the cheapest course by dynamic programming, from the last row upwards.
-A held message does not move, so it takes the cheapest place in its current row.
+A message that the user holds back stays at one step, so it only takes the cheapest place in that row.
 
 The courses of all tokens
 -------------------------
@@ -34,11 +34,11 @@ Searching all combinations of courses would take too long. So ``with_courses`` p
 
 1. Each unchanged token keeps its course.
 2. Each other token gives way to those that already have a course.
-3. If tokens still meet, they take turns to plan the rest of their courses again. A meeting costs more each time
-   that it remains. So a trapped token moves towards another neighbor, which may have room to give way.
+3. If tokens still meet, they take turns to plan the rest of their courses again. Each turn that fails makes their
+   meeting costlier. So a trapped token moves towards another neighbor, which may have room to give way.
 
 After ``_MOST_TURNS``, the attempt with the fewest meetings wins, so tokens can still overlap in a crowd.
-So can the requests of an isolated server, because their lanes end at the tear.
+The requests of an isolated server can overlap, too, because the partition leaves them only short lanes.
 
 A visible token must not jump to its new course, so ``continued`` fades out the difference over a few steps.
 This can pull the token back a little, though never behind the place at which its course changed.
