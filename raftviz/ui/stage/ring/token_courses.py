@@ -41,7 +41,7 @@ After ``_MOST_TURNS``, the attempt with the fewest meetings wins, so tokens can 
 The requests of an isolated server can overlap, too, because the partition leaves them only short lanes.
 
 A visible token must not jump to its new course, so ``continued`` fades out the difference over a few steps.
-This can pull the token back a little, though never behind the place at which its course changed.
+If this would pull the token back, the token waits instead.
 
 The result depends on the earlier courses. To give a moment the same picture however the user reaches it,
 ``trajectories.py`` always plans the same events in the same order.
@@ -209,11 +209,12 @@ def continued(way: Way, before: Way, time_us: float) -> Way:
         return on_course_of(way, before)
     if abs(offset := place - way.place(time_us)) < 1e-9:
         return way
-    now, course = way.part(time_us) * _STEPS, []
+    now, course = way.part(time_us) * _STEPS, list[float]()
     for step in range(_STEPS + 1):
         weight = min(1.0, max(0.0, 1 - (abs(step - now) - 1) / _BLEND))
         shifted = way.place_at(step / _STEPS) + weight * offset
-        course.append(min(1.0, max(place if step > now + 1 else 0.0, shifted)))
+        least = max(place, course[-1]) if step > now + 1 else 0.0
+        course.append(min(1.0, max(least, shifted)))
     return replace(way, course=tuple(course))
 
 

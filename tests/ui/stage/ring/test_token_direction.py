@@ -46,3 +46,10 @@ def test_a_token_that_is_ahead_of_its_new_course_does_not_return_to_it():
     changed = continued(replace(ahead, course=(0.1, 0.9)), ahead, time_us)
     places = [changed.place_at(percent / 100) for percent in range(25, 101)]
     assert min(places) == pytest.approx(ahead.place(time_us))
+
+
+def test_a_token_keeps_its_lead_while_its_new_course_waits():
+    ways, time_us = ways_after("cluster 3 seed=1\ntimeout S1\nrun 3ms")
+    ahead = replace(ways[0], since_us=time_us, progress=0.0, course=(0.2, 1.0))
+    waiting = replace(ahead, course=(0.0, *[0.3] * 30, 1.0))
+    assert not backward_moves([continued(waiting, ahead, time_us)])
