@@ -214,7 +214,16 @@ class PageExport:
                 leads = any(
                     state.role == "leader" and state.status is UP for state in shown.servers
                 )
-                sentences.note(moment.count - start.count, moment, violated, lacks_leader=not leads)
+                follow = all(
+                    host.server.leader_id for host in shown.all_hosts.values() if host.is_up
+                )
+                sentences.note(
+                    moment.count - start.count,
+                    moment,
+                    violated,
+                    lacks_leader=not leads,
+                    all_follow=follow,
+                )
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
                     point = point_at(moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT)
                     rests[moment.count - start.count] = sentences.rest(point) | stage.rest(

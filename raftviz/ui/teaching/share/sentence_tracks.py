@@ -94,7 +94,13 @@ class SentenceTracks:
         }
 
     def note(
-        self, count: int, moment: Moment, violated: Sequence[Violation], *, lacks_leader: bool
+        self,
+        count: int,
+        moment: Moment,
+        violated: Sequence[Violation],
+        *,
+        lacks_leader: bool,
+        all_follow: bool = False,
     ) -> None:
         """Add the texts after the first ``count`` events of the page. The last one ``violated`` properties."""
         last = moment.last
@@ -119,7 +125,9 @@ class SentenceTracks:
         self._is_visible.append(is_visible + min(passed, count))
         self._events.append((moment.time_us - self._before_us, *texts))
         self._before_us = moment.time_us
-        remark = silence(moment) if lacks_leader else protection_note(moment)
+        remark = silence(moment) if lacks_leader else ""
+        if not (lacks_leader or all_follow):  # Only a server without a leader wants an election.
+            remark = protection_note(moment)
         self._silence.note(count, self._texts.number(remark) if remark else 0)
 
     def rest(self, point: StagePoint) -> dict[str, object]:
