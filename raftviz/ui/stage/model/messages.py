@@ -14,7 +14,7 @@ from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import message_name
 from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
-from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.model.state import StageState, is_shown
 
 UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
 """The shapes of messages whose deciding field a recording lacks."""
@@ -116,7 +116,8 @@ def lost_message(state: StageState, number: int, *, has_words: bool) -> LostMess
     if record is None or type(record.event) is not Lost or record.event.why == "untold":
         return None
     flight, cluster = record.event.flight, state.cluster
-    if not {flight.source, flight.target} <= {*cluster.hosts, *cluster.clients}:
+    has_ends = {flight.source, flight.target} <= {*cluster.hosts, *cluster.clients}
+    if not (has_ends and is_shown(flight, state.details)):
         return None
     for message in shown_messages(state, [message_state(state, flight, has_words=has_words)]):
         source, target = map(moment.naming.name, message.link)
