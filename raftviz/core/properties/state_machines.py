@@ -43,7 +43,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     witness = known.server if _had_state(context, known) else new.id
     if witness != new.id:
         mistake = say(
-            "After the same entries, {server} had a different state.",
+            "After the same number of entries, {server} had a different state.",
             server=context.naming.mention(known.server),
         )
     return Breach(

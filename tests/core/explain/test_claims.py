@@ -3,6 +3,7 @@
 import attrs
 import pytest
 
+from raftviz.core.properties.properties import APPLIED_IN_ORDER
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario
@@ -114,3 +115,13 @@ def test_each_other_text_marks_its_terms():
     for rewordings in REWORDINGS.values():
         for rewording in rewordings:
             assert "term" not in str(filled(rewording.text, len, "").without("terms"))
+
+
+def test_different_entries_of_two_leaders_in_one_term_are_not_called_the_same():
+    moves = (
+        "elect S1; elect S3; request x=1 to S1 wait; request x=2 to S3 from C2 wait; "
+        "copy S1 -> S2; copy S3 -> S2"
+    )
+    violations = on_whiteboard('"wins: votes >= 1"', moves).violations
+    (account,) = (str(it.account) for it in violations if it.property is APPLIED_IN_ORDER)
+    assert "the same entries" not in account

@@ -300,5 +300,7 @@ def cell_words(row: MachineRow, name: str, yardstick: int) -> str:
     if name in row.stale:
         lines.append(f"{me} is {counted(row.behind, 'entry')} behind {row.naming.name(yardstick)}.")
     if name in row.wrong:
-        lines.append(f"After the same entries, {row.naming.name(yardstick)} has a different value.")
+        lines.append(
+            f"After the same number of entries, {row.naming.name(yardstick)} has a different value."
+        )
     return "\n".join(lines)
