@@ -58,15 +58,15 @@ def stated_facts(remark: str, name: str = "") -> tuple[list[str], list[str]]:
         plain[1] = re.sub(r"^(?:which|who) ", "", plain[1])
     facts, unread = {}, []
     for at, clause in enumerate(clauses):
-        is_read = False
+        rest = clause
         for word, form in _FACTS.items():
             if (found := form.fullmatch(plain[at])) and _still_holds(word, plain, at):
                 facts[word] = word
                 if term := found.groupdict().get("term"):
                     facts["term"] = f"term {term}"
-                is_read = not found.groupdict().get("detail")
-        if not is_read:
-            unread.append(clause)
+                rest = found.groupdict().get("detail") or ""
+        if rest:
+            unread.append(rest)
     return [*filter(None, facts.values())], unread
 
 

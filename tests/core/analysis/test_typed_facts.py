@@ -105,3 +105,7 @@ def test_two_numbers_and_a_word_are_a_log_with_a_remark():
     position = read_position("S1: (1, 2, slow)\nS2: (1, 1, fast)\nS3: (1, 1, slow)")
 
     assert position.logs == {1: (1, 2), 2: (1, 1), 3: (1, 1)}
+
+
+def test_a_crash_that_is_read_is_not_listed_as_ignored():
+    assert read_position("S1: 1 2 (offline since term 1)\nS2: 1").unread == ("since term 1",)
