@@ -48,14 +48,6 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
         """Return whether an entry is from an earlier term, so that its copies do not count (§5.4.2)."""
         return self.log.term_at(index) != self.server.current_term
 
-    @property
-    def next_to_commit(self) -> int:
-        """The last entry from an earlier term if one is uncommitted, or else the first uncommitted entry."""
-        index = self.log.last_index
-        while index > self.first and not self.is_old(index):
-            index -= 1
-        return index
-
     def words(self, index: int, naming: Naming) -> Text:
         """Say why an entry is not committed yet."""
         count = self.count(0 if self.is_old(index) else index)
