@@ -16,6 +16,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.variants import known_variant
 from raftviz.ui.stage.model.cards.vote_notes import vote_lines
+from raftviz.ui.stage.model.state import stage_state
 from tests.core.explain.moments import moments
 
 
@@ -34,7 +35,7 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
                 yield "message", decision_of(moment, flight), words.text
         election = clock_election(moment, moment.state, number)
         for answer in election.answers.values() if election else ():
-            yield "card", answer.number, " / ".join(vote_lines(moment, answer))
+            yield "card", answer.number, " / ".join(vote_lines(stage_state(moment), answer))
     for line in Chronicle(session.milestones, session.branch).lines(session.moment):
         yield "history", line.number, line.text
 

@@ -13,6 +13,7 @@ from raftviz.core.sim.wordings.table import REWORDINGS
 from raftviz.raft import reasons as why
 from raftviz.raft.sentences import filled
 from raftviz.tools.search.verdict.stored import _stored_verdicts
+from tests.core.explain.card_claims import false_notes
 from tests.core.explain.claims import false_claims, texts
 
 STORIES = {
@@ -36,7 +37,8 @@ def played(changes, text, is_secret):
 @named_and_secret
 @pytest.mark.parametrize("story", STORIES)
 def test_the_claims_in_a_stored_story_are_true(story, is_secret):
-    assert not [*false_claims(played(*STORIES[story], is_secret))]
+    session = played(*STORIES[story], is_secret)
+    assert not [*false_claims(session), *false_notes(session)]
 
 
 def on_whiteboard(change, moves, is_secret=False):
