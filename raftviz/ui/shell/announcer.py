@@ -2,7 +2,7 @@
 
 One command can change a label several times, and can move the focus, which interrupts speech. So the
 announcer waits a moment, reads the visible texts, and announces those that were not there before.
-It has no other source than the widgets, so it cannot say what a lesson hides.
+Its only other source is the user's own action, so it cannot say what a lesson hides.
 """
 
 from collections.abc import Hashable
@@ -11,9 +11,11 @@ from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.teaching.lessons.running.attempts import history_since
 from raftviz.ui.base.qt import announcements
 from raftviz.ui.base.qt.announcements import announce_news, visible_texts
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.session.picture_form import MARKING_KEYS
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.shell.window_parts import WindowParts
@@ -46,7 +48,9 @@ class Announcer(QObject):
         self._message = ""
         self._seen_result: Hashable = None
         self._told_result: Hashable = None
-        self._has_acted = self._has_told_keys = False
+        self._has_acted = self._has_told_keys = self._has_told_marking = False
+        self._action = ""
+        """What the student has just done. If it finishes a task, only the picture shows it."""
         self.settling = QTimer(self, singleShot=True, interval=_SETTLING_MS)
         self.settling.timeout.connect(self._announce_news)
         self.lasting = QTimer(self, singleShot=True, interval=_LASTING_MS)
@@ -82,7 +86,9 @@ class Announcer(QObject):
             self.settling.start()
 
     def _note_action(self) -> None:
-        self._has_acted = True
+        self._has_acted, session = True, self._window.context.session.session
+        if announcements.is_reader_active() and self._lessons.active.view.is_focused:
+            self._action = history_since(session, session.count - 1)
         self._note_change()
 
     def _note_message(self) -> None:
@@ -98,6 +104,7 @@ class Announcer(QObject):
                 news.append(self._new_result(cluster.controller, cluster.sentence.text()))
         else:
             news = self._news_of_workbench()
+        self._action = ""
         before, self._message = self._message, window.statusBar().currentMessage()
         if self._message != before:
             news.append(self._message)
@@ -121,6 +128,8 @@ class Announcer(QObject):
         if self._lessons.active.view.is_focused and not self._has_told_keys:
             self._has_told_keys = True
             news.append(LESSON_KEYS)
+        if not result:
+            news.insert(0, self._action)
         if result == window.statusBar().currentMessage():
             return news
         result = self._new_result(window.context.session, result)
@@ -129,7 +138,15 @@ class Announcer(QObject):
     def _new_texts(self, place: Hashable, texts: list[str]) -> list[str]:
         known = self._texts if place == self._place else []
         self._place, self._texts = place, texts
-        return [text for text in texts if text not in known]
+        return [self._without_repeats(text, known) for text in texts if text not in known]
+
+    def _without_repeats(self, text: str, known: list[str]) -> str:
+        """Omit the keys after the first question, and the known answer after a verdict."""
+        if text.endswith(MARKING_KEYS):
+            has_told, self._has_told_marking = self._has_told_marking, True
+            return text.removesuffix(MARKING_KEYS) if has_told else text
+        verdict, _, answer = text.partition(". ")
+        return verdict if answer in known else text
 
     def _new_result(self, controller: SessionController, sentence: str) -> str:
         """Return the sentence about the last event if it must be announced now, or else an empty text."""

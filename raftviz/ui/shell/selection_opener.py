@@ -1,5 +1,8 @@
 """Opens *Selection* for a click on the stage, if a lesson or a tool has the side column."""
 
+from PySide6.QtCore import Qt
+
+from raftviz.core.offers.offer import leaves
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import Picked
 from raftviz.ui.panels.selection.commands import open_selection
@@ -24,7 +27,13 @@ class SelectionOpener:
             arrangement.open(PanelId.SELECTION)
 
     def focus_actions(self) -> None:
-        """Give the keyboard focus to the actions of the selected object."""
+        """Give the keyboard focus to the actions of the selected object, or to the step's button for one."""
+        offers = self._controller.offers
+        in_menu = {it.id for it in leaves(offers)} - {it.id for it in offers if it.has_button}
+        for command, button in self._window.play_bar.tools.items():
+            if command in in_menu and button.isVisible() and button.isEnabled():
+                button.setFocus(Qt.FocusReason.TabFocusReason)
+                return
         self.show(self._controller.selected)
         is_shown = self._window.context.is_panel_shown(PanelId.SELECTION)
         if self._controller.selected is not None and is_shown:

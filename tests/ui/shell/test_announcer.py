@@ -5,6 +5,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
 
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.ui.base.qt import announcements
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
@@ -47,6 +48,30 @@ partition S1 S2 | S3
 servers: all
 where: reaches_majority(it)
 because: They are more than half.
+```
+# The disk {#disk}
+```{until} Stop S3.
+crashed(S3)
+```
+```{do}
+run 1ms
+```
+Disks fail, too.
+```{until} Click “Wipe the disk”.
+did(wipe) >= 1
+```
+```{solution}
+crash S3
+wipe S3
+```
+# Copies {#copies}
+```{point} Choose the servers that will store the booking.
+servers: all
+where: has(it, "book Cy")
+until: has(S2, "book Cy")
+```
+```{do}
+request "book Cy" to S1 from C3
 ```
 # End
 That is all.
@@ -103,6 +128,59 @@ def test_a_verdict_is_announced_without_its_question(person, hear, open_lesson):
     heard = hear()
     assert heard.count("Correct") == heard.count("more than half") == 1
     assert "should have continued" not in heard
+
+
+def test_an_action_that_finishes_a_task_is_announced(person, hear, open_lesson):
+    open_lesson().go_to("disk")
+    hear()
+    person.window.controller.dispatch(Crash(3))
+    play(person)
+    assert hear().startswith("S3 crashed. Disks fail")
+
+
+def test_enter_on_a_server_leads_to_the_tool_of_the_step(person, open_lesson):
+    window = person.window
+    open_lesson().go_to("disk")
+    window.controller.dispatch(Crash(3))
+    play(person)
+    window.controller.select(PickedServer(3))
+    QTest.keyClick(window.canvas, Qt.Key.Key_Return)
+    assert window.focusWidget() is window.play_bar.tools["wipe"]
+
+
+def test_a_prediction_is_repeated_once(person, hear, open_lesson):
+    open_lesson().go_to("copies")
+    person.window.lessons.steps.answer(3)
+    heard = hear()
+    play(person)
+    heard += hear()
+    assert heard.count("You answered") == heard.count("Correct.") == 1
+
+
+def test_a_second_question_does_not_explain_the_keys(hear, open_lesson):
+    student = open_lesson()
+    student.go_to("one-side-continues")
+    hear()
+    student.go_to("copies")
+    assert "Space" not in hear()
+
+
+def test_only_a_finished_step_names_next(person, hear, open_lesson):
+    open_lesson().go_to("one-side-continues")
+    assert "To go on" not in hear()
+    person.window.lessons.steps.answer(3)
+    play(person)
+    assert "To go on, press “Next”." in hear()
+
+
+def test_the_cards_call_a_ticket_a_ticket(person, open_lesson):
+    open_lesson()
+    assert "Ticket for entry 1: Ann." in person.window.logs.accessibleDescription()
+
+
+def test_the_cluster_is_no_list_whose_items_a_reader_counts(person):
+    cluster = QAccessible.queryAccessibleInterface(person.window.canvas)
+    assert cluster.role() is QAccessible.Role.Form
 
 
 def test_tab_begins_at_the_first_button_whenever_it_enters_the_cards(person):

@@ -52,7 +52,7 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     retry: DeadEnd | None = dead_end or run.look_ahead.ways_back(step, at)[0]
     if actions and (result := StepTrial(session, at, step).result):
         return AttemptFeedback(result.sentence, retry, is_by_author=True)
-    happened = _history_since(session, max(actions, default=step.position.count))
+    happened = history_since(session, max(actions, default=step.position.count))
     if actions and not happened and session.is_on_whiteboard:
         title = played_title(session.history, at.branch, max(actions), at.count)
         happened = f"{shown_text(title, session.moment)}."
@@ -73,7 +73,7 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     return AttemptFeedback(advice, retry, happened)
 
 
-def _history_since(session: Session, first: int) -> str:
+def history_since(session: Session, first: int) -> str:
     """Return the main lines of *History* from the event ``first`` on: its results, or else its last lines."""
     moment = session.moment
     chronicle = shown_chronicle(Chronicle(session.milestones, session.branch).lines(moment), moment)

@@ -166,7 +166,9 @@ class _ViewAccess(QAccessibleWidget):
     """Tells screen readers about a widget and the objects that the widget paints."""
 
     def __init__(self, view: QWidget) -> None:
-        super().__init__(view, _Role.List, view.accessibleName())
+        # For a list, Orca says a number of items that includes clients but omits check boxes.
+        # For a group or a chart, it omits the name.
+        super().__init__(view, _Role.Form, view.accessibleName())
         self._view = view
         self._kept: dict[Hashable, _ThingAccess] = {}
 

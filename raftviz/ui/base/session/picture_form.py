@@ -64,7 +64,7 @@ class StageLease:
             QTimer.singleShot(0, self._controller, partial(StageLease.withdraw, self))
 
 
-_KEYS = "Tab leads there. Move with the arrow keys, and mark with Space. Then Tab leads to the button that confirms."
+MARKING_KEYS = "Tab leads there. Move with the arrow keys, and mark with Space. Then Tab leads to the button that confirms."
 
 
 class _Instruction(QLabel):
@@ -74,7 +74,7 @@ class _Instruction(QLabel):
 
     def __init__(self, text: str) -> None:
         super().__init__(text, wordWrap=True, textFormat=Qt.TextFormat.PlainText)
-        self.setAccessibleName(f"{text} {_KEYS}")
+        self.setAccessibleName(f"{text} {MARKING_KEYS}")
         self.setProperty("tone", "muted")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
 

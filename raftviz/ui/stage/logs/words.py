@@ -27,7 +27,10 @@ def table_words(table: LogsTable) -> str:
     parts.append(f"Last entry: {table.last_index or 'none'}.")
     receipts = {receipt.number: receipt for receipt in (*table.receipts, *table.harm.receipts)}
     for receipt in receipts.values():
-        title = "Broken receipt" if receipt.is_broken else "Receipt"
+        if receipt.passenger:
+            title = "Torn ticket" if receipt.is_broken else "Ticket"
+        else:
+            title = "Broken receipt" if receipt.is_broken else "Receipt"
         place = f" for entry {receipt.entry.index}" if receipt.entry else ""
         parts.append(f"{title}{place}: {receipt.passenger or receipt.labels[0]}.")
     return " ".join(parts)

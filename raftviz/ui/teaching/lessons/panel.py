@@ -168,9 +168,14 @@ class LessonPanel(View):
         return top, self.buttons.mapTo(window, QPoint()).y()
 
     def spoken_texts(self) -> list[str]:
-        """Return the title and the unfolded texts of the step, for screen readers."""
+        """Return the title and the unfolded texts of the step, and the way on, for screen readers."""
         parts = self._fault, self.step_title, self._page
-        return [text for part in parts for text in visible_texts(part)]
+        texts = [text for part in parts for text in visible_texts(part)]
+        on, tasks = self.buttons.on, self.lessons.tasks
+        solves_task = self._plays and not (tasks.can_play or self.lessons.steps.reading_text)
+        if on.isVisible() and on.isEnabled() and not (tasks.is_playing or solves_task):
+            texts.append(f"To go on, press “{on.accessibleName()}”.")
+        return texts
 
     def spoken_result(self) -> str:
         """Return the visible sentence about the last event or attempt, or an empty text."""
