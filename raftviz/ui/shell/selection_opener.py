@@ -28,13 +28,13 @@ class SelectionOpener:
 
     def focus_actions(self) -> None:
         """Give the keyboard focus to the actions of the selected object, or to the step's button for one."""
+        self.show(self._controller.selected)
         offers = self._controller.offers
         in_menu = {it.id for it in leaves(offers)} - {it.id for it in offers if it.has_button}
         for command, button in self._window.play_bar.tools.items():
             if command in in_menu and button.isVisible() and button.isEnabled():
                 button.setFocus(Qt.FocusReason.TabFocusReason)
                 return
-        self.show(self._controller.selected)
         is_shown = self._window.context.is_panel_shown(PanelId.SELECTION)
         if self._controller.selected is not None and is_shown:
             open_selection(self._window.context).page.actions_row.take_focus()
