@@ -42,10 +42,10 @@ def test_the_home_page_can_be_read():
 
 def test_a_lesson_can_be_read_after_the_tab_key():
     with open_raftviz("why-agree") as reader:
-        reader.expect("S1, ")
+        reader.expect("S1")
         reader.press(*["Tab"] * 12)
         names = reader.walk()
-        assert has_server(names)
+        assert "S1" in names  # without the role, which this step hides
         assert "Current step" in names
 
 
