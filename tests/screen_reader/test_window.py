@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from tests.desktop_programs import wait_for
 from tests.screen_reader.desktop import open_raftviz
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 
@@ -53,9 +54,14 @@ def test_a_playing_cluster_can_be_read_and_a_server_crashed(tmp_path):
     (tmp_path / "three.raft").write_text("raft 1\ncluster 3 seed=7\n", encoding="utf-8")
     with open_raftviz(tmp_path / "three.raft") as reader:
         before = reader.expect("S1, ")
-        names = reader.walk()
-        assert has_server(names)
-        assert shown_time(names) != shown_time(before)
+
+        def walk_at_a_later_time():
+            # The name of the time changes once a second, and a walk can be faster.
+            names = reader.walk()
+            assert shown_time(names) != shown_time(before)
+            return names
+
+        assert has_server(wait_for(walk_at_a_later_time))
         reader.act("S2, ", "Crash")
         reader.expect("S2, crashed")
 
