@@ -13,12 +13,12 @@ from typing import Any, Literal
 import attrs
 
 _TERM_COLORS = {
-    "orange": (("#B85A0A", "#FFE9D2", "#B85A0A"), ("#BF5800", "#58301A", "#FFA552")),
     "teal": (("#006173", "#AAE1E8", "#006173"), ("#006678", "#06303A", "#149FAE")),
-    "violet": (("#9D4FD0", "#F3E7FF", "#9D4FD0"), ("#9E50D8", "#482A70", "#CE98EB")),
-    "moss": (("#4E5111", "#CFE0A0", "#4E5111"), ("#405E4C", "#102A18", "#6FAE88")),
-    "pink": (("#BD2E85", "#FFE4F2", "#BD2E85"), ("#D03490", "#642248", "#FA7EBD")),
+    "orange": (("#B85A0A", "#FFE9D2", "#B85A0A"), ("#BF5800", "#58301A", "#FFA552")),
     "indigo": (("#3F247B", "#D2C6F0", "#3F247B"), ("#5A45C0", "#282058", "#9678F0")),
+    "pink": (("#BD2E85", "#FFE4F2", "#BD2E85"), ("#D03490", "#642248", "#FA7EBD")),
+    "moss": (("#4E5111", "#CFE0A0", "#4E5111"), ("#405E4C", "#102A18", "#6FAE88")),
+    "violet": (("#9D4FD0", "#F3E7FF", "#9D4FD0"), ("#9E50D8", "#482A70", "#CE98EB")),
 }
 """The ``solid``, ``fill`` and ``line`` colors of Raft terms, for light and for dark themes.
 

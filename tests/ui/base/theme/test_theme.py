@@ -81,6 +81,12 @@ def test_consecutive_terms_differ_with_color_blindness(theme: Theme, blindness: 
 
 
 @themes
+def test_the_first_term_is_cool_so_that_a_healthy_run_looks_like_no_warning(theme: Theme) -> None:
+    red, green, blue = linear(theme.term(1).solid)
+    assert red < min(green, blue)
+
+
+@themes
 def test_consecutive_terms_differ_in_gray(theme: Theme) -> None:
     def lightness(color: str) -> float:
         return seen_with("none", color)[0]
