@@ -9,11 +9,13 @@ same index. Then both entries are committed.
 """
 
 from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Iterable
 from operator import attrgetter
 
 import attrs
 
+from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog, committed_log
 from raftviz.core.sim.host import Host
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader
@@ -37,6 +39,26 @@ _Commits = list[_Commit]
 """Commits with ascending indexes. The log of each commit also contains all earlier committed entries."""
 
 
+class _CommittedEntries:
+    """Collects the entries of a list of commits. Snapshots remove them from the logs of later commits."""
+
+    def __init__(self) -> None:
+        self._parts: list[Log] = []
+        self._count = 0
+
+    def parts(self, commits: _Commits, count: int) -> list[Log]:
+        """Return the known entries of the first ``count`` commits. Each commit is read only once."""
+        parts, last = self._parts, commits[count - 1].index
+        for at in range(self._count, count):
+            first = commits[at - 1].index + 1 if at else 1
+            if entries := commits[at].log.slice_with_compacted(first, commits[at].index):
+                if not parts or parts[-1].last_index + 1 < entries[0].index:
+                    parts.append(Log((), entries[0].index - 1))
+                parts[-1] = parts[-1].append(entries)
+        self._count = max(self._count, count)
+        return [part.truncate_from(last + 1) for part in parts if part.snapshot_index < last]
+
+
 class CommitHistory:
     """The commits in the events of a branch.
 
@@ -55,6 +77,8 @@ class CommitHistory:
         self._earlier: tuple[CommitHistory, int] | None = None
         """For a copy, the original and the number of its events. It finds the commands in these events."""
         self._highest = max((commits[-1].index for commits in self.logs), default=0)
+        self._entries: dict[int, _CommittedEntries] = defaultdict(_CommittedEntries)
+        self._last_log: tuple[list[int], CommittedLog] = [], NOTHING_COMMITTED
         for host in hosts:
             self.note(-1, host)
 
@@ -76,6 +100,14 @@ class CommitHistory:
                     commits.append(_Commit(event, index, log))
                 return
         self.logs.append([_Commit(event, index, log)])
+
+    def log_of(self, committed: "Committed") -> CommittedLog:
+        """Return the committed log at a time. It is the same object until the next commit."""
+        counts = [known for _, known in committed.logs]
+        if counts != self._last_log[0]:
+            versions = [self._entries[at].parts(*item) for at, item in enumerate(committed.logs)]
+            self._last_log = counts, committed_log(committed.last_index, versions)
+        return self._last_log[1]
 
     def until(self, count: int) -> "CommitHistory":
         """Return a copy that contains only the first ``count`` events."""
@@ -118,6 +150,11 @@ class Committed:
             if known := bisect_left(commits, count, key=_event):
                 self.logs.append((commits, known))
                 self.last_index = max(self.last_index, commits[known - 1].index)
+
+    @property
+    def log(self) -> CommittedLog:
+        """All committed entries, as a plain value."""
+        return self.history.log_of(self)
 
     def last_index_in(self, log: Log) -> int:
         """Return the index of the last entry of ``log`` that is committed, or 0."""

@@ -71,7 +71,7 @@ def _ring_lines(ring: RingDisplay) -> Iterator[str]:
 
 
 def _log_lines(table: LogsTable) -> Iterator[str]:
-    yield f"logs: committed={table.commit.last_committed} conflicts={[*table.extent.conflicts]}"
+    yield f"logs: committed={table.committed.last_index} conflicts={[*table.extent.conflicts]}"
     for row in table.rows:
         log = row.body.log
         counts = Counter(entry.term for entry in log)

@@ -30,7 +30,7 @@ from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
-from raftviz.ui.stage.logs.pieces import BracketLook, OutlineLook, Piece, TextLook
+from raftviz.ui.stage.logs.pieces import BandLook, OutlineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.table import logs_table
@@ -157,7 +157,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
         not moment.secrecy.viewpoint
     ):  # A deciding server has an outline, and knows its own commit index.
         yield from ring.subjects
-        yield from (look for look in looks if isinstance(look, BracketLook | OutlineLook))
+        yield from (look for look in looks if isinstance(look, BandLook | OutlineLook))
         if "commit_index" not in state.details:
             tiles = (look for look in looks if isinstance(look, TileLook))
             yield from (look for look in tiles if look.commit != "hidden")
@@ -287,7 +287,7 @@ def test_the_conclusions_return_with_the_answer() -> None:
 def test_a_step_can_keep_the_commits_for_its_question() -> None:
     run = start_lesson(KNOWN_COMMIT)
     assert run.secrecy.shows_only_facts
-    assert any(isinstance(piece.look, BracketLook) for piece in drawn_logs(run.session.moment))
+    assert any(isinstance(piece.look, BandLook) for piece in drawn_logs(run.session.moment))
 
 
 def test_no_text_names_a_server_that_the_stage_hides() -> None:

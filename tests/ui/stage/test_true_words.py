@@ -13,6 +13,7 @@ from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SeatsMachine
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state
@@ -112,14 +113,13 @@ def test_a_compacted_entry_is_only_covered_by_a_snapshot():
     assert found["on S1's disk"] == "only covered by a snapshot"
 
 
-def test_no_bracket_stands_above_a_compacted_entry_that_has_a_rival():
+def test_the_committed_log_has_the_compacted_entry_and_not_its_rival():
     world = after(
         "cluster 3 no_op=off; whiteboard on; elect S1 with S2 S3; request x=1 to S1; "
         "request x=3 to S1; elect S2 with S3; request x=2 to S2; copy S2 -> S3; copy S2 -> S3; "
         "compact S2; compact S3"
     )
-    texts = [getattr(piece.look, "text", "") for piece in pieces(now(world))]
-    assert not any(text.startswith("committed") for text in texts)
+    assert [tile.look.text for tile in pieces(now(world), CommittedLook)] == ["x=2"]
 
 
 def test_a_client_is_red_only_if_its_ticket_is_torn():

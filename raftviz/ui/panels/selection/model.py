@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.compare.state_differences import StateField
-from raftviz.core.explain.commit_bracket import unsound_committer
 from raftviz.core.explain.event_text import (
     flight_title,
     is_unused_field,
@@ -16,6 +15,7 @@ from raftviz.core.explain.majorities.elections import holders_group
 from raftviz.core.explain.receipts import is_rejected
 from raftviz.core.explain.setting_text import setting_rows
 from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.unsound_commits import unsound_committer
 from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.core.session import selection
 from raftviz.core.session.bookmarks import Bookmark
@@ -259,7 +259,7 @@ def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) 
     is_committed = moment.committed.event_of(picked.index, picked.term) is not None
     if "commit_index" in host.unknown:
         return "yes" if is_committed else UNKNOWN
-    if is_committed and (committer := unsound_committer(moment, [host.server.log], picked.index)):
+    if is_committed and (committer := unsound_committer(moment, host.server.log, picked.index)):
         return f"according to {committer}"
     knows = picked.index <= host.server.commit_index
     if knows is is_committed or host.status is Status.CRASHED:

@@ -40,6 +40,8 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     """The additional width of a term that stands beside its command."""
     spare: int = 0
     """The index that has only the button for the next entry. Its column shrinks first."""
+    abreast: int = 1
+    """The number of tiles that stand side by side above a marked column."""
 
     @property
     def capacity(self) -> int:
@@ -99,7 +101,7 @@ def _marked_width(
         min(wide, _NAMED * room.size) for index, wide in wanted.items() if index not in marked
     ]
     share = (free - sum(others)) / max(1, len(wanted) - len(others))
-    usual = _MARKED * room.size
+    usual = min(_MARKED * room.abreast, _WIDEST) * room.size
     return share if usual - room.size <= share < usual else usual
 
 

@@ -13,13 +13,13 @@ from raftviz.ui.base.theme.primitives import (
     circle,
     oval,
     polygon,
-    polylines,
     round_stroke,
     rounded,
 )
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
+from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.model.cards.notes import wordings
 
 _POINTERS = {
@@ -59,8 +59,10 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from _heartbeat(box, getattr(theme, ink), theme)
         case pieces.FoldLook():
             yield from _fold(look, box, theme, typeface)
-        case pieces.BracketLook():
-            yield from _bracket(look, box, theme, typeface)
+        case pieces.BandLook():
+            yield from draw_band(look, box, theme, typeface)
+        case pieces.CommittedLook():
+            yield from draw_committed(look, box, theme, typeface)
         case pieces.BlockLook():
             yield from _block(look, box, theme, typeface)
         case pieces.PointerLook(name):
@@ -79,20 +81,6 @@ def _progress(share: float, box: Box, theme: Theme) -> Drawing:
 def _heartbeat(box: Box, ink: str, theme: Theme) -> Drawing:
     for across, fill in ((0.2, ink), (0.8, theme.surface)):
         yield Figure(circle(*box.at(across, 0.5), box.w / 5), Stroke(ink, 1.2), fill)
-
-
-def _bracket(look: pieces.BracketLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    label = typeface.in_box(look.text, box, look.size, theme.text, bold=True)
-    (middle, y), gap = box.at(0.5, 0.5), label.width / 2 + 4 * bool(look.text)
-    left, right, low = box.x + 1, box.x + box.w - 1, y + 0.45 * look.size
-    tip = 0.35 * look.size
-    head = (right - tip, y - tip), (right, y), (right - tip, y + tip)
-    arms = (
-        ((left, low), (left, y), (max(left, middle - gap), y)),
-        (*(head if look.is_open else [(right, low)]), (right, y), (min(right, middle + gap), y)),
-    )
-    yield Figure(polylines(*arms), Stroke(theme.text, 1.5 * theme.stroke))
-    yield label
 
 
 def _block(look: pieces.BlockLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

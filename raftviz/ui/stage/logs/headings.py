@@ -3,19 +3,26 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from raftviz.core.explain.commit_bracket import CommitBracket
 from raftviz.core.explain.receipts import Receipt
 from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.logs.committed_row import committed_pieces
 from raftviz.ui.stage.logs.layout import LogGrid
-from raftviz.ui.stage.logs.pieces import BracketLook, CapsuleLook, Piece, ScenePart, TextLook
+from raftviz.ui.stage.logs.pieces import (
+    CapsuleLook,
+    CommittedLook,
+    Piece,
+    ScenePart,
+    TextLook,
+)
 from raftviz.ui.stage.logs.row_pieces import fitting
+from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 _TOLD = "clients were told", "client got"
 
 
 class HeadingLines(NamedTuple):
-    """The rectangles of the three lines above the columns."""
+    """The rectangles above the columns. The indexes follow the committed log, at its lower edge."""
 
     receipts: Box
     committed: Box
@@ -26,23 +33,28 @@ def heading_lines(grid: LogGrid, broken: tuple[Receipt, ...]) -> HeadingLines:
     """Divide the height above the rows.
 
     Two ``broken`` receipts for one index stand above each other. If there is no room above them,
-    the other lines become lower, so that no row moves.
+    the committed log becomes a little lower, so that no card moves.
     """
-    top, high, receipts = grid.places.top, grid.places.line, receipts_line(grid)
-    if len(_stacks(broken)) < len(broken):
-        spare = min(receipts.y, receipts.h + 2)
-        high = round((0.76 + 0.24 * spare / (receipts.h + 2)) * high)
-        receipts = receipts._replace(
-            y=receipts.y - spare, h=top - 2 * high + 1 - receipts.y + spare
-        )
-    committed = Box(receipts.x, top - 2 * high + 3, receipts.w, high - 2)
-    return HeadingLines(receipts, committed, Box(receipts.x, top - high + 1, receipts.w, high))
+    places, size, receipts = grid.places, grid.shape.small, receipts_line(grid)
+    top, end = places.top, receipts.y + receipts.h
+    if len(_stacks(broken)) < len(broken) and not places.has_low_band:
+        start = max(0, receipts.y - receipts.h - 2)
+        end = max(end, start + 2 * round(1.1 * size) + 2)
+        receipts = receipts._replace(y=start, h=end - start)
+    committed = receipts._replace(y=end + 1, h=top - end - 2)
+    return HeadingLines(
+        receipts, committed, receipts._replace(y=top - places.line + 1, h=places.line)
+    )
 
 
-def index_pieces(grid: LogGrid, line: Box, used: int, machine_title: str) -> Iterator[Piece]:
-    """Yield the indexes above the columns. After the index ``used``, the room for buttons has none."""
+def index_pieces(
+    grid: LogGrid, line: Box, committed: int, used: int, machine_title: str
+) -> Iterator[Piece]:
+    """Yield the indexes after the ``committed`` one. After the index ``used``, the room for buttons has none."""
     shape, size = grid.shape, grid.shape.small
     for first, last, x, wide, is_fold in shape.columns:
+        if first <= committed:
+            continue
         if first > used and (grid.room.has_buttons or grid.room.needs):
             break
         text = str(last)
@@ -55,7 +67,7 @@ def index_pieces(grid: LogGrid, line: Box, used: int, machine_title: str) -> Ite
 
 
 def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
-    """Return the indexes, the bracket and the receipts. A ticket stands below a broken one for its index."""
+    """Return the indexes, the committed log and the receipts. A ticket stands below a broken one."""
     broken = {receipt.number for receipt in table.harm.receipts}
     torn = [*table.harm.receipts, *[receipt for receipt in table.receipts if receipt.is_broken]]
     disputed = {it.entry.index for it in torn if it.entry} & {*grid.indexes}
@@ -63,42 +75,27 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     tickets = [it for it in others if it.passenger and it.entry and it.entry.index in disputed]
     whole = *table.harm.receipts, *reversed(tickets)
     kept = tuple([receipt for receipt in others if receipt not in tickets])
-    lines = heading_lines(grid, whole)
+    lines, committed = heading_lines(grid, whole), table.committed
+    marks = TileMarks(has_terms=table.has_terms, has_commands=table.has_commands)
+    ends = committed.last_index, table.used_index
     return (
-        ScenePart(index_pieces, (grid, lines.indexes, table.used_index, table.machine_title)),
-        ScenePart(_bracket, (grid, lines.committed, table.commit)),
+        ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
+        ScenePart(committed_pieces, (grid, lines.committed, committed, marks)),
         ScenePart(receipt_pieces, (grid, whole, kept)),
     )
 
 
-def _bracket(grid: LogGrid, line: Box, bracket: CommitBracket) -> Iterator[Piece]:
-    """Yield the bracket above the columns, with the longest words that fit.
-
-    A short bracket has its words beside it, but never above columns that are not committed.
-    """
-    shape, size, last = grid.shape, grid.shape.small, bracket.end
-    if not last or not shape.columns:
-        return
-    column = shape.column_of(last) or shape.columns[-1]
-    # If the commits end among folded entries, the bracket ends in the middle of their fold.
-    right = column.x + (column.w - 2 if column.last <= last else column.w // 2)
-    box = line._replace(x=shape.left + 2, w=right - shape.left - 2)
-    beside = line._replace(w=shape.left - 4)
-    for text in bracket.labels:
-        wide = text_width(text, size, bold=True)
-        if wide + size <= box.w:
-            yield Piece(BracketLook(text, size, bracket.is_open), box)
-            return
-        if wide <= beside.w:
-            break
-    yield Piece(BracketLook("", size, bracket.is_open), box)
-    yield Piece(TextLook(text, size, "text", align=1, bold=True), beside)
+def committed_tiles(table: LogsTable, grid: LogGrid) -> dict[CommittedLook, Box]:
+    """Return the visible tiles of the committed log, with their places."""
+    _, row, _ = heading_parts(table, grid)
+    pieces = row.arrange(*row.arguments)
+    return {piece.look: piece.box for piece in pieces if isinstance(piece.look, CommittedLook)}
 
 
 def receipts_line(grid: LogGrid) -> Box:
     """Return the rectangle of the line above the committed entries."""
     line = grid.places.line
-    return Box(0, grid.places.top - 3 * line - 1, grid.room.width, line + 2)
+    return Box(0, grid.places.top - grid.places.band - line - 3, grid.room.width, line + 2)
 
 
 def receipt_pieces(
@@ -182,13 +179,20 @@ def _unabridged(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iter
     """Yield as many stacks of receipts as fit side by side, each as near to its place as possible."""
     size, x = grid.shape.small, grid.shape.left + 1
     free, wanted = line.w - x, []
-    for first, *rivals in _stacks(receipts):
+    stacks = _stacks(receipts)
+    if grid.places.has_low_band:
+        stacks = [[receipt] for stack in stacks for receipt in stack]
+    for first, *rivals in stacks:
         texts = [(first.labels[0], first.is_broken)]
         if rivals:
             texts.append((" · ".join([rival.labels[0] for rival in rivals]), rivals[0].is_broken))
         longest = max([text_width(text, size, bold=True) for text, _ in texts])
         wide = min(round(0.92 * longest + size), line.w - x - 2)
         place = _place(grid, line, first)
+        if place and grid.places.has_low_band:  # The receipts of one index share its column.
+            sharing = next(stack for stack in _stacks(receipts) if first in stack)
+            part = (place.w + 2) // len(sharing)
+            place = place._replace(x=place.x + part * sharing.index(first), w=part - 2)
         if place and first.passenger:
             wide = round(max(place.w, wide - size / 2))
         if wide + 2 <= free:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 import msgspec
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
+from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.columns import (
     FOLD,
@@ -73,6 +74,9 @@ _SMALL_TEXT, _LARGEST_TEXT = 1 / 26, 1 / 16
 
 _HEADING_LINE, _TERM_BESIDE, _MOST_SPARE = 1.5, 1.7, 1.5
 """The height of a line above the cards, and what a column can grow by: for a term, and to fill a slide."""
+
+_LOW_BAND, _BAND_GROWTH, _SECOND_RECEIPT = 1.9, 0.7, 0.9
+"""The height of a low committed log, what a usual one can grow by, and the room for stacking receipts."""
 
 _NARROW_SLIDE = 0.78
 """If this keeps all commands visible, the text of a slide can shrink to this part of the least size."""
@@ -209,6 +213,13 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     """Whether each row has room for buttons below its name."""
     lines: int
     padding: int
+    band: int
+    """The height for the committed log, which ends at ``top``. The receipts stand above it."""
+
+    @property
+    def has_low_band(self) -> bool:
+        """Whether the tiles of the committed log have only one line."""
+        return self.band < 2 * self.line
 
 
 class LogGrid(msgspec.Struct, frozen=True, gc=False):
@@ -300,7 +311,7 @@ def grid_for(
     ``scroll`` has the numbers of indexes and of rows before the visible ones. If the first is None, the
     grid shows the most important indexes, first the ``asked`` ones of a question.
     """
-    extent, harmed, needs = table.extent, table.harmed_indexes, room.needs
+    extent, needs = table.extent, room.needs
     last = max(max(extent.last_index, reach) + (room.has_buttons and not needs), table.used_index)
     least_column = _COMMAND if table.has_commands else _TERM_ONLY
     has_notes = table.has_commands or any(row.note for row in table.rows)
@@ -320,25 +331,26 @@ def grid_for(
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
+    is_low = is_low or (table.has_commands and places.has_low_band and not table.you)
     term = _TERM_BESIDE * small if is_low or table.has_serials else 0
     if last and (needs or (room.fits_contents and not table.has_commands)):
         spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
-    across = ColumnRoom(left, free, small, fold, tight, term, unused)
+    committed = table.committed
+    abreast = 2 if places.has_low_band and committed.conflicts else 1
+    across = ColumnRoom(left, free, small, fold, tight, term, unused, abreast)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
-        important, conflicts = _important_indexes(table, last), table.extent.conflicts
+        important, conflicts = (
+            _important_indexes(table, last),
+            committed.conflicts + extent.conflicts,
+        )
         shown = shown_indexes(across, last, conflicts, important, asked + table.named_indexes)
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
-    disputed = (
-        (table.commit.end + 1,)
-        if table.harm and table.commit.end < table.commit.last_committed
-        else ()
-    )
-    logs, whole = (extent.logs, harmed[:2] or disputed) if table.has_commands else ((), ())
+    logs, whole = _column_contents(table)
     columns = columns_for(across, logs, span, shown, whole)
     size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
@@ -356,6 +368,16 @@ def grid_for(
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
     )
+
+
+def _column_contents(table: LogsTable) -> tuple[tuple[Log, ...], tuple[int, ...]]:
+    """Return the logs whose commands need room, and the indexes whose columns need room for a harm."""
+    logs, committed = table.extent.logs, table.committed
+    if not table.has_commands:
+        return (), committed.conflicts[:2]
+    if table.extent.has_snapshot or table.harm:  # No card may show a committed command.
+        logs += committed.parts
+    return logs, tuple(dict.fromkeys(committed.conflicts + table.harmed_indexes))[:2]
 
 
 def content_width(table: LogsTable, *, has_machine: bool) -> float:
@@ -394,7 +416,16 @@ def grid_basis(table: LogsTable) -> object:
     named = focus.entries, focus.check, focus.deletions, table.selected_check, table.counted_indexes
     rows = [row.head.label for row in table.rows]
     parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
-    return table.extent, named, rows, parts, table.commit, table.harm, table.has_serials, table.you
+    return (
+        table.extent,
+        named,
+        rows,
+        parts,
+        table.committed,
+        table.harm,
+        table.has_serials,
+        table.you,
+    )
 
 
 def _important_indexes(table: LogsTable, last: int) -> list[int]:
@@ -402,7 +433,7 @@ def _important_indexes(table: LogsTable, last: int) -> list[int]:
     subject = [entry.index for entry in table.focus.entries[:_MOST_NAMED]]
     checked = [table.selected_check.index] if table.selected_check else []
     return [
-        table.commit.last_committed,
+        table.committed.last_index,
         *table.focus.compared,
         *checked,
         *table.harmed_indexes,
@@ -495,6 +526,8 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     line, needs = round(_HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
+    band, growth = _band_height(room, size, rows, free)
+    above, free = above + growth, free - growth
     highest = _HIGHEST if rows >= FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
         highest = _TWO_LINES_BELOW if lines or needs else _ONE_LINE_BELOW
@@ -517,8 +550,25 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     tops = tuple([top + 2 + padding + (at - first) * pitch for at in range(rows)])
     visible, bottom, gap = range(first, first + count), top + count * pitch, inner - high
     return RowPlaces(
-        tops, visible, pitch, high, gap, top, bottom, line, has_buttons, lines, padding
+        tops, visible, pitch, high, gap, top, bottom, line, has_buttons, lines, padding, band
     )
+
+
+def _band_height(room: LogsRoom, size: int, rows: int, free: float) -> tuple[int, int]:
+    """Return the height for the committed log, and how much of the ``free`` height the cards give up.
+
+    They give up nothing that would cost them a line or their buttons. A low row returns height to them.
+    """
+    usual, low = 2 * round(_HEADING_LINE * size), round(_LOW_BAND * size)
+    if room.needs or room.fits_contents:
+        has_band = not room.needs or room.needs.headings > 1
+        return (low, low - usual) if has_band and free < _LOWEST * size * rows else (usual, 0)
+    cards = _ROOMY, _TWO_LINES_BELOW, _WITH_BUTTONS, _ONE_LINE_BELOW
+    for card in cards:
+        if (spare := floor(free - rows * ceil(card * size))) >= 0:
+            growth = min(spare, round((_SECOND_RECEIPT + _BAND_GROWTH) * size))
+            return usual + max(0, growth - round(_SECOND_RECEIPT * size)), growth
+    return low, low - usual
 
 
 def skipped_indexes(last_index: int) -> int:

@@ -15,6 +15,7 @@ from raftviz.ui.stage.logs.layout import (
     content_width,
     grid_for,
 )
+from raftviz.ui.stage.logs.pieces import BAND_LABEL
 from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, extent_of
@@ -67,7 +68,11 @@ class CardsOutline:
         if folds and folds[-1].last > whole.extent.compacted:
             # Not all entries fit, so each stop unfolds those that it is about.
             own = attrs.evolve(
-                whole, extent=table.extent, commit=table.commit, focus=table.focus, harm=table.harm
+                whole,
+                extent=table.extent,
+                committed=table.committed,
+                focus=table.focus,
+                harm=table.harm,
             )
             grid = grid_for(own, room, 0, scroll, asked)
         visible = grid.places.visible
@@ -79,9 +84,8 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     """Return the outline of the tables of all stops. It has at least the room of ``least``."""
     whole, rows = _whole(tables), [row for table in tables for row in table.rows]
     head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
-    # A short bracket has its words beside it.
-    labels = [table.commit.labels[-1] for table in tables if table.commit.end]
-    head = max([head, *[_width(label) + 1 for label in labels]])
+    if any(table.committed.last_index for table in tables):
+        head = max(head, *[_width(words) + 1 for words in BAND_LABEL])
     lines = chain(
         (row.note.lines for row in rows if row.note),
         (row.facts + row.machine_facts for row in rows),
@@ -142,10 +146,10 @@ def _lines_below(row: LogRow) -> int:
 
 
 def _heading_lines(table: LogsTable) -> int:
-    """Return how many of the lines for indexes, commits and receipts are in use, from the lowest one."""
+    """Return the number of lines above the cards. The committed log takes two, and includes the indexes."""
     if table.receipts or table.harm.receipts:
         return 3
-    return 2 if table.commit.last_committed else 1
+    return 2 if table.committed.last_index else 1
 
 
 def _steady_followers(rows: Sequence[LogRow]) -> frozenset[int]:

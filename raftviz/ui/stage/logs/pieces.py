@@ -95,13 +95,28 @@ class HeartbeatLook(msgspec.Struct, frozen=True, gc=False):
     ink: Ink = "muted"
 
 
-class BracketLook(msgspec.Struct, frozen=True, gc=False):
-    """The bracket above the committed columns, with a text in its middle."""
+BAND_LABEL = "committed", "by a leader"
 
+
+class BandLook(msgspec.Struct, frozen=True, gc=False):
+    """The band behind the committed log. Its label stands in the first ``head`` pixels."""
+
+    size: int
+    head: float
+
+
+class CommittedLook(msgspec.Struct, frozen=True, gc=False):
+    """A tile of the committed log. If its ``text`` has no room, it shows the ``short_text``."""
+
+    index: int
+    term: int
     text: str
     size: int
-    is_open: bool = False
-    """Whether later entries are committed, too. Then the bracket ends in an arrowhead."""
+    short_text: str = ""
+    is_command: bool = False
+    is_disputed: bool = False
+    """Whether several entries are committed at this index. ``rank`` numbers them from 0."""
+    rank: int = 0
 
 
 class BlockLook(msgspec.Struct, frozen=True, gc=False):
@@ -153,7 +168,8 @@ Look = (
     | ProgressLook
     | HeartbeatLook
     | FoldLook
-    | BracketLook
+    | BandLook
+    | CommittedLook
     | BlockLook
     | PointerLook
     | AnswerLook

@@ -42,7 +42,7 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
 
-_KEY_WORDS_WITH_BRACKET: dict[Look, tuple[str, ...]] = {
+_KEY_WORDS_WITH_COMMITS: dict[Look, tuple[str, ...]] = {
     **_KEY_WORDS,
     _HIDDEN: ("hidden: who knows of a commit", "knowledge hidden"),
 }
@@ -132,7 +132,7 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
     has_heartbeats = has_ring and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
-    words = _KEY_WORDS_WITH_BRACKET if table.has_commits else _KEY_WORDS
+    words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS
     if is_mixed:
         words = {**words, _HIDDEN: ("not shown",)}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])

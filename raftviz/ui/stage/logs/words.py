@@ -17,13 +17,12 @@ def table_words(table: LogsTable) -> str:
     """Name the leaders, the last entry, and what stands above the columns."""
     if table.you:
         return f"The logs, as far as {table.rows[table.place_of(table.you)].head.name} knows them."
-    parts, commit = [], table.commit
+    parts, committed = [], table.committed
     if leaders := [row.head.name for row in table.rows if row.head.is_leader]:
         parts.append(f"{'Leaders' if len(leaders) > 1 else 'Leader'}: {listed(leaders)}.")
-    if commit.committer:
-        parts.append(f"{commit.committer} committed the entries up to {commit.end}.")
-    elif commit.end:
-        parts.append(f"The entries up to {commit.reach or commit.end} are committed.")
+    if committed.last_index:
+        parts.append(f"Committed by a leader: the entries up to {committed.last_index}.")
+    parts += [f"Different entries are committed at index {at}." for at in committed.conflicts]
     parts.append(f"Last entry: {table.last_index or 'none'}.")
     receipts = {receipt.number: receipt for receipt in (*table.receipts, *table.harm.receipts)}
     for receipt in receipts.values():

@@ -12,8 +12,8 @@ from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.logs.pieces import (
+    BandLook,
     BlockLook,
-    BracketLook,
     CardLook,
     FactsLook,
     FoldLook,
@@ -121,9 +121,9 @@ machine | State machine | The server's newest values, each with its seat or key.
     the values that have no room. A crashed server has lost its state machine.
 machine:session | Session | The serial number of a client's last command, and its result. With them,
     the server recognizes a repeated command.
-cell:committed | Committed entries | A bracket: the entries in these columns are committed, even if no
-    server knows this now. It ends where the logs begin to differ, with an arrowhead if the commits go on.
-    If a bug can have committed too early, the bracket names the leader that did so.
+cell:committed | Committed log | The row above the cards has each entry that a leader has committed,
+    with its index and command. No server can see this row. If a bug commits two entries at one index,
+    both are red.
 cell:known | Known as committed | A solid tile: this server knows that the entry is committed. The tile
     shows the entry's term and command.
 cell:open | Not known as committed | A pale tile: the entry is not committed, or its server does not
@@ -288,7 +288,7 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
                 "cell:memory": look.is_in_memory,
             }
             yield from filter(has.get, has)
-        case BracketLook():
+        case BandLook():
             yield "cell:committed"
         case BlockLook():
             yield "cell:snapshot"

@@ -17,8 +17,8 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
-    BracketLook,
     CardLook,
+    CommittedLook,
     FoldLook,
     HeadLook,
     Look,
@@ -135,7 +135,7 @@ SAMPLES: dict[str, Sample] = {
     "machine:session": (Piece(TextLook("Bob: seat 2", 12), _TILE.grown(30, 0)),),
     "snapshot:part": (Piece(ProgressLook(0.6), _TILE.grown(20, -14)),),
     "cell:skipped": (Piece(TileLook(2, "x=1", commit="known", is_skipped=True), _TILE),),
-    "cell:committed": (Piece(BracketLook("committed", 12), _TILE.grown(30, -11)),),
+    "cell:committed": (Piece(CommittedLook(1, 1, "x=1", 12, is_command=True), _TILE),),
     **{f"cell:{commit}": (_tile(commit=commit),) for commit in ("known", "open", "hidden")},
     "cell:no-op": (_tile(text="", is_no_op=True),),
     "cell:members": (_tile(text="config", is_configuration=True),),

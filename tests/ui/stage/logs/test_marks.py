@@ -4,8 +4,8 @@ import attrs
 import pytest
 from PySide6.QtGui import QFont
 
-from raftviz.core.explain.commit_bracket import CommitBracket
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.unsound_commits import unsound_committer
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.base.theme.entry_tile import TileLook
@@ -18,7 +18,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
-    BracketLook,
+    BandLook,
     CapsuleLook,
     HeadLook,
     MachineLook,
@@ -67,43 +67,15 @@ def test_an_entry_is_pale_until_its_own_server_knows_of_the_commit():
 
 def test_a_commit_that_no_server_knows_stands_only_above_its_column():
     table = after(f"{COMMITTED}; crash S1")
-    assert drawn(table, BracketLook)
+    assert drawn(table, BandLook)
     assert {tile.look.commit for tile in drawn(table, TileLook)} == {"open"}
 
 
 def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it():
     secrecy = Secrecy(given=frozenset({"commits"})).only_facts
     table = logs_table(still_frame(attrs.evolve(board(COMMITTED).moment, secrecy=secrecy)).state)
-    assert drawn(table, BracketLook)
+    assert drawn(table, BandLook)
     assert not any(row.body.known or row.machine for row in table.rows)
-
-
-@pytest.mark.parametrize(("moves", "count"), [(ELECTED, 1), (REPLACED, 0)])
-def test_no_bracket_stands_above_a_column_in_which_a_row_differs(moves, count):
-    assert len(drawn(after(moves, BUG), BracketLook)) == count
-
-
-DISPUTED = (
-    "elect S1 with S2; request x=A to S1; copy S1 -> S2 S3; request x=B to S1; "
-    "elect S2 with S3; request x=C to S2; request x=D to S2; copy S2 -> S3"
-)
-
-
-def test_the_bracket_ends_before_the_first_conflict():
-    assert after(DISPUTED, "3").commit == CommitBracket(3, end=1, reach=3)
-
-
-def test_a_bracket_is_open_only_if_the_commits_go_on_after_it():
-    tables = after(DISPUTED, "3"), after(COMMITTED)
-    assert [drawn(table, BracketLook)[0].look.is_open for table in tables] == [True, False]
-
-
-def test_the_bracket_grows_when_the_conflict_is_repaired():
-    assert after(f"{DISPUTED}; copy S2 -> S1", "3").commit.end == 3
-
-
-def test_the_bracket_ends_before_a_conflict_inside_a_snapshot():
-    assert after(f"{DISPUTED}; compact S2; copy S2 -> S3; compact S3", "3").commit.end == 1
 
 
 OLD_ENTRY = (
@@ -112,16 +84,17 @@ OLD_ENTRY = (
 
 
 @pytest.mark.parametrize(
-    ("moves", "bug", "label"),
+    ("moves", "bug", "name"),
     [
-        (OLD_ENTRY, "commit_any_term", "S1 committed this"),
-        (f"{OLD_ENTRY}; request x=B to S1; copy S1 -> S2", "commit_any_term", "committed"),
-        (COMMITTED, "commit_any_term", "committed"),
-        (COMMITTED, "log_not_persisted", "S1 committed this"),
+        (OLD_ENTRY, "commit_any_term", "S1"),
+        (f"{OLD_ENTRY}; request x=B to S1; copy S1 -> S2", "commit_any_term", ""),
+        (COMMITTED, "commit_any_term", ""),
+        (COMMITTED, "log_not_persisted", "S1"),
     ],
 )
-def test_the_bracket_names_a_leader_that_has_committed_too_early(moves, bug, label):
-    assert after(moves, f"3\nvariant {bug}").commit.labels[0] == label
+def test_only_a_leader_that_has_committed_too_early_is_named(moves, bug, name):
+    moment = board(moves, f"3\nvariant {bug}").moment
+    assert unsound_committer(moment, moment.state.hosts[1].server.log, 1) == name
 
 
 def test_the_tooltip_of_an_entry_names_a_leader_that_has_committed_too_early():
@@ -148,11 +121,6 @@ SEATS = "3 machine=seats\nvariant no_log_check"
 def test_of_two_tickets_for_one_seat_only_the_lost_one_is_torn():
     table = after(RESOLD, SEATS)
     assert (words(table, "harm"), words(table, "receipt")) == (["Ann ✗"], ["Bob"])
-
-
-def test_no_bracket_stands_above_an_entry_that_has_replaced_the_committed_one():
-    moves = RESOLD.replace("copy S3 -> S1 S2", "crash S1; wipe S1; crash S2; wipe S2")
-    assert not drawn(after(moves, SEATS), BracketLook)
 
 
 @pytest.mark.parametrize("width", [330, 400, 900])
@@ -196,16 +164,6 @@ def test_the_column_of_the_values_is_as_wide_as_its_texts():
             [text for value in machine.values for text in (f"seat {value.seat}", value.text)]
             or ["none"]
         )
-
-
-@pytest.mark.parametrize("width", [450, 600, 900])
-def test_the_words_of_the_bracket_fit_and_stand_above_no_later_column(width):
-    table = after(DISPUTED, "3")
-    (bracket,) = drawn(table, BracketLook, width)
-    texts = drawn(table, BracketLook | TextLook, width)
-    (label,) = [piece for piece in texts if piece.look.text.startswith("committed")]
-    assert text_width(label.look.text, label.look.size, bold=True) <= label.box.w
-    assert label.box.x + label.box.w <= bracket.box.x + bracket.box.w
 
 
 @pytest.mark.usefixtures("qapp")

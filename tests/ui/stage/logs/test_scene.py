@@ -23,7 +23,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.moves.offers import with_buttons
-from raftviz.ui.stage.logs.pieces import BracketLook, FactsLook, NoteLook, OutlineLook, PointerLook
+from raftviz.ui.stage.logs.pieces import BandLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
 from raftviz.ui.stage.logs.scene import logs_pieces
@@ -86,7 +86,7 @@ def check_picture(moment, table, room):
     assert not [pair for pair in combinations(boxes, 2) if pair[0].touches(pair[1])]
     assert all(0 <= x <= room.width - w and 0 <= y <= room.height - h for x, y, w, h in boxes)
     assert min(label.size for label in labels) >= room.least
-    assert {*table.extent.conflicts, table.commit.last_committed} - {0} <= {*grid.indexes}
+    assert {*table.extent.conflicts, table.committed.last_index} - {0} <= {*grid.indexes}
     for tile in (piece for piece in shown if piece.entry):
         host = moment.state.hosts[table.rows[grid.row_at(tile.box.at(0, 0.5)[1])].server]
         knows = host.is_up and tile.entry.index <= host.server.commit_index
@@ -127,7 +127,7 @@ def test_each_tile_shows_its_term():
 
 def test_the_lowest_level_has_no_terms_and_no_commits():
     moment = attrs.evolve(now(sending()), secrecy=Secrecy(details=LEVELS[0]))
-    assert not pieces(moment, BracketLook)
+    assert not pieces(moment, BandLook)
     looks = {(tile.look.has_term, tile.look.commit) for tile in pieces(moment, TileLook)}
     assert looks == {(False, "hidden")}
 

@@ -421,7 +421,7 @@ def test_a_student_who_has_decided_still_sees_the_own_commits():
     assert [row.body.known for row in after_a_decision().table.rows] == [1, None, None, None, None]
 
 
-def test_the_key_says_only_that_knowledge_is_hidden_beside_the_bracket():
+def test_the_key_says_only_that_knowledge_is_hidden_below_the_committed_log():
     offers = after_a_decision()
     looks = [piece.look for piece in logs_pieces(offers.table, offers.grid)]
     texts = [look.text for look in looks if isinstance(look, TextLook) and "know" in look.text]

@@ -23,7 +23,7 @@ def figure_table(state: StageState, labels: Sequence[str] = ()) -> LogsTable:
     return LogsTable(
         tuple(rows),
         table.extent,
-        table.commit,
+        table.committed,
         harm=attrs.evolve(table.harm, receipts=()),
         has_commands=False,
         has_serials=table.has_serials,

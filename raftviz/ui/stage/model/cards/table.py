@@ -13,7 +13,6 @@ import attrs
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.explain.commit_bracket import CommitBracket, commit_bracket
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
@@ -21,6 +20,7 @@ from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
+from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy import Viewpoint
@@ -124,7 +124,8 @@ class LogsTable:
 
     rows: tuple[LogRow, ...]
     extent: Extent
-    commit: CommitBracket = attrs.Factory(CommitBracket)
+    committed: CommittedLog = NOTHING_COMMITTED
+    """The row above the cards. It is empty if commits are hidden or unknown."""
     focus: LogsFocus = attrs.Factory(LogsFocus)
     harm: Harm = NO_HARM
     you: int = 0
@@ -169,7 +170,7 @@ class LogsTable:
     def used_index(self) -> int:
         """The last index at which a row has an entry, a deleted entry or a gap."""
         ends = [deletion.entries[-1].index for deletion in self.focus.deletions]
-        return max([self.last_index, *self.harmed_indexes, *ends])
+        return max([self.last_index, self.committed.last_known, *self.harmed_indexes, *ends])
 
     @property
     def named_indexes(self) -> tuple[int, ...]:
@@ -278,11 +279,10 @@ def logs_table(
     rows = tuple(builder.rows(state, news, pointers, has_values=bool(title)))
     logs = _logs(rows)
     extent = builder.extent_of(tuple(logs))
-    different = logs if extent.has_snapshot else extent.logs
     return LogsTable(
         rows,
         extent,
-        commit_bracket(moment, different, extent.conflicts) if has_commits else CommitBracket(),
+        moment.committed.log if has_commits else NOTHING_COMMITTED,
         focus,
         state.harm,
         has_terms="terms" in details,

@@ -1,9 +1,9 @@
 """What the tooltips of cards and entries add to the painted values. They hide what the picture hides."""
 
-from raftviz.core.explain.commit_bracket import unsound_committer
 from raftviz.core.explain.copy_tally import CopyTally, tally_of, why_uncommitted
 from raftviz.core.explain.field_text import entry_words
 from raftviz.core.explain.unknown_values import value_or_unknown
+from raftviz.core.explain.unsound_commits import unsound_committer
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
@@ -117,7 +117,7 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
         ),
     )
     if index <= state.moment.committed.last_index_in(shown_log(host)):
-        committer = unsound_committer(state.moment, [shown_log(host)], index)
+        committer = unsound_committer(state.moment, shown_log(host), index)
         if committer or not shows_knowledge(state):
             return f"{committer} committed this entry." if committer else "Committed."
         if knowing:

@@ -158,7 +158,7 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
     moment, log, term = state.moment, server.log, server.current_term
     first, index = max(server.commit_index, log.snapshot_index) + 1, count.number
     committed = moment.committed.last_index_in(log)
-    # Below the bracket, the entry of an old leader must not be mistaken for the committed entry.
+    # The entry of an old leader must not be mistaken for the committed entry.
     entry = f"its #{index}" if index <= moment.committed.last_index else f"#{index}"
     is_known = not (hides_rules(state.moment) or has_own_rule(moment, count.what))
     if None in count.missing and is_known and _needs_own_entry(state, server):

@@ -95,7 +95,7 @@ def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():
 def test_entries_stay_committed_while_all_servers_are_crashed():
     world = led_by(1, 3)
     do(world, "crash S1", "crash S2", "crash S3")
-    assert table_at(now(world)).commit.last_committed == 1
+    assert table_at(now(world)).committed.last_index == 1
 
 
 def test_at_first_only_the_leader_knows_of_its_commit():
@@ -112,7 +112,7 @@ def test_the_follower_of_an_old_leader_does_not_know_of_newer_commits():
     )
     table = table_at(now(runner.world))
     row = table.rows[table.place_of(2)]
-    assert row.body.log.last_index == row.body.known == 1 < table.commit.last_committed
+    assert row.body.log.last_index == row.body.known == 1 < table.committed.last_index
 
 
 def test_only_an_author_hides_that_entries_are_only_in_memory():

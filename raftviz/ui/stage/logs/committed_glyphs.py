@@ -1,0 +1,78 @@
+"""Draws the band of the committed log, and its tiles."""
+
+from raftviz.ui.base.theme.entry_tile import corner_of
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded
+from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.stage.logs.card_glyphs import first_fitting
+from raftviz.ui.stage.logs.pieces import BAND_LABEL, BandLook, CommittedLook
+
+_TWO_LINES, _SHORTENED = 2.0, 2.2
+"""The least height of two lines, and the least width of a shortened command, as multiples of the text size."""
+
+
+def draw_band(look: BandLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw the gray band. A low one has its label in one line."""
+    size, (title, rest) = look.size, BAND_LABEL
+    yield Figure(rounded(box, size / 2), fill=blend(theme.surface, theme.muted, 0.12))
+    indent = round(0.6 * size)
+    room = box._replace(x=box.x + indent, w=look.head - indent + 2)
+    is_bold = True
+    if box.h >= _TWO_LINES * size:
+        first, second = _two_lines(room, size)
+    else:
+        is_bold = (
+            typeface.width(f"{title} ", size, bold=True) + typeface.width(rest, size) <= room.w
+        )
+        wide = typeface.width(f"{title} ", size, bold=is_bold)
+        first, second = room._replace(w=wide), room._replace(x=room.x + wide, w=room.w - wide)
+    yield typeface.in_box(title, first, size, theme.text, bold=is_bold, align=-1)
+    if typeface.width(rest, size) <= second.w:
+        yield typeface.in_box(rest, second, size, theme.muted, align=-1)
+
+
+def draw_committed(look: CommittedLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw a solid tile in the color of its term. Rivals are red, so that neither looks like the right one."""
+    colors, size = theme.term(look.term), look.size
+    fill, line, ink = colors.solid, colors.line, colors.on_solid
+    if look.is_disputed:
+        fill, line, ink = theme.surface, theme.broken, theme.broken
+    elif not look.term:
+        fill, ink = theme.muted, theme.surface
+    inner, room = box.grown(-theme.stroke / 2, -theme.stroke / 2), box.grown(-0.5, 0)
+    yield Figure(rounded(inner, corner_of(inner)), Stroke(line, theme.stroke), fill)
+    number = str(look.index)
+    indexes = f"#{number}", number, f"…{number[-3:]}", number[-2:]
+    index = first_fitting(indexes, size, room.w, typeface)
+    if box.h < _TWO_LINES * size:
+        yield typeface.in_box(_one_line(look, index, room.w, typeface), room, size, ink)
+        return
+    first, second = _two_lines(room, size)
+    text = _text(look, room.w, typeface)
+    is_bold = look.is_command and typeface.width(text, size, bold=True) <= room.w - 2
+    yield typeface.in_box(index, first, size, ink)
+    yield typeface.in_box(text, second, size, ink, bold=is_bold)
+
+
+def _two_lines(room: Box, size: int) -> tuple[Box, Box]:
+    high = min(1.2 * size, room.h / 2 - 0.5)
+    first = room._replace(y=room.y + room.h / 2 - high, h=high)
+    return first, first.moved(0, high)
+
+
+def _text(look: CommittedLook, width: float, typeface: Typeface) -> str:
+    """Return the command, or the term if the command has no room. Only a user's command can be shortened."""
+    if look.is_command and width >= _SHORTENED * look.size:
+        return look.text
+    return first_fitting((look.text, look.short_text), look.size, width, typeface)
+
+
+def _one_line(look: CommittedLook, index: str, width: float, typeface: Typeface) -> str:
+    """Return index and command. In a narrow tile, a rival keeps its command, and other entries their index."""
+    texts = f"{index} {look.text}", f"{index.removeprefix('#')} {look.text}"
+    if text := first_fitting(texts, look.size, width - 1, typeface):
+        return text
+    if look.is_disputed:
+        return _text(look, width, typeface)
+    rest = width - typeface.width(f"{index} ", look.size)
+    return texts[0] if look.is_command and rest >= _SHORTENED * look.size else index

@@ -1,0 +1,69 @@
+"""Arranges the committed log: a band above the cards, with a tile for each committed entry."""
+
+from collections.abc import Iterator
+
+from raftviz.core.sim.committed_log import CommittedLog
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.raft.log import Entry
+from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.stage.logs.layout import MARGIN, LogGrid
+from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook, FoldLook, Piece, TextLook
+from raftviz.ui.stage.logs.row_pieces import fitting
+from raftviz.ui.stage.logs.tile_marks import TileMarks
+
+
+def committed_pieces(
+    grid: LogGrid, line: Box, committed: CommittedLog, marks: TileMarks
+) -> Iterator[Piece]:
+    """Yield the band with its label, and the tiles and folds on it."""
+    shape, size = grid.shape, grid.shape.small
+    columns = [column for column in shape.columns if column.first <= committed.last_index]
+    if not columns:
+        return
+    band = line._replace(x=MARGIN, w=columns[-1].x + columns[-1].w + 1 - MARGIN)
+    yield Piece(BandLook(size, shape.left - MARGIN), band)
+    _, y, _, high = line.grown(0, -max(1, line.h // 14))
+    for first, last, x, wide, is_fold in columns:
+        box, end = Box(x + 2, y, wide - 4, high), min(last, committed.last_index)
+        if not is_fold:
+            yield from _tiles(grid, box, committed, first, marks)
+        elif text := fitting((f"#{first} … #{end}" if first < end else f"#{end}", ""), size, box.w):
+            yield Piece(TextLook(text, size), box.grown(2, 0))
+        else:
+            yield Piece(FoldLook(size, end if end < last else 0), box.grown(2, 0))
+
+
+def _tiles(
+    grid: LogGrid, box: Box, committed: CommittedLog, index: int, marks: TileMarks
+) -> Iterator[Piece]:
+    """Yield the tiles of an index. Rivals share its place in equal parts."""
+    size, entries = grid.shape.small, committed.entries_at(index)
+    count = len(entries)
+    if not count:
+        yield Piece(CommittedLook(index, 0, "?", size), box)
+    for rank, entry in enumerate(entries):
+        place, term = box, short_terms(f"t{entry.term}") if marks.has_terms and entry.term else ""
+        if count > 1:
+            down = 1 if grid.places.has_low_band else 2
+            wide, high = box.w // -(-count // down), (box.h + 2) // down
+            place = Box(box.x + rank // down * wide, box.y - 1 + rank % down * high, wide, high)
+        command = _command(entry) if marks.has_commands else ""
+        look = CommittedLook(
+            index,
+            entry.term,
+            command or term or "?",
+            size,
+            short_text=term,
+            is_command=bool(command and entry.command),
+            is_disputed=count > 1,
+            rank=rank,
+        )
+        yield Piece(look, place)
+
+
+def _command(entry: Entry) -> str:
+    if entry.command is UNKNOWN_COMMAND:
+        return ""
+    return NO_OP if entry.content is None else tile_text(entry)
