@@ -273,3 +273,10 @@ def test_a_crowded_row_keeps_the_client_of_a_message_in_flight() -> None:
     cluster = attrs.evolve(state.cluster, flights={0: SimpleNamespace(source=1, target=quiet)})
     shown = shown_clients(attrs.evolve(state, cluster=cluster), named=())
     assert quiet in [client.id for client in shown]
+
+
+def test_the_tally_of_a_deciding_leader_has_the_copies_that_the_rows_show() -> None:
+    state = still_frame(deciding("leader-commit")[0].moment).state
+    (tally,) = state.tallies
+    rows = [row for row in logs_table(state).rows if row.body.log.last_index >= tally.entry_index]
+    assert sorted(tally.rows[0].names) == sorted(row.head.name for row in rows)
