@@ -5,7 +5,7 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.core.sim.details import Details
+from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging
 from raftviz.teaching.lessons.blocks import ViewDirective
@@ -70,6 +70,10 @@ def secrecy_of(
     # A step can also hide what would answer a later question, or what students have not learned yet.
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
+    hides_commits = any("commits" in directive.details.hidden for directive in directives)
+    if hides_commits and hides_conclusions and progress.answers and not questions:
+        # The step has hidden the commits for its questions, so the picture now shows the answer.
+        change, hides_conclusions = change.then(DetailChange(frozenset({"commits"}))), False
     secrecy = Secrecy(
         bool(questions) or hides_conclusions,
         hides_clients=bool(questions) and hides_conclusions and "commits" in change.hidden,

@@ -74,3 +74,15 @@ def test_the_viewpoint_stays_between_two_questions_for_one_server():
     run = start_lesson(f"# You\n\n{question}{play}{question.replace('term?', 'term now?')}")
     run.questions.answer(1)
     assert run.secrecy.viewpoint.server == 1
+
+
+@pytest.mark.parametrize(
+    ("hidden", "is_shown"), [("commits, conclusions", True), ("commits", False)]
+)
+def test_commits_return_if_they_were_hidden_for_the_question(hidden, is_shown) -> None:
+    run = LessonRun(lesson(f"\n# S\n\n```{{watch}}\nhide: {hidden}\n```\n{WHO}"))
+    run.questions.answer(1)
+    assert "commits" not in run.secrecy.details
+    run.session.advance_to(run.session.time_us + 200_000)
+    run.observe()
+    assert ("commits" in run.secrecy.details) is is_shown
