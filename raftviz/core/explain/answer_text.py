@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
+import attrs
+
 from raftviz.core.analysis.answers import (
     Candidacy,
     EntryFate,
@@ -102,14 +104,25 @@ def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:
         yield "For some entries, raftviz does not know whether they can be lost."
 
 
-def candidacy_text(candidacy: Candidacy) -> Text:
-    """Say who would vote for a server, why the others would not, and what it must do first."""
-    members, server = candidacy.members, _NAMES.mention(candidacy.server)
+def candidacy_groups(answers: PositionAnswers) -> list[list[Candidacy]]:
+    """Return the candidacies in groups that get the same votes, for the same reasons."""
+    groups: dict[Candidacy | None, list[Candidacy]] = {}
+    for candidacy in answers.candidacies:
+        votes = attrs.evolve(candidacy, server=0, is_leader=False, later_term=None)
+        groups.setdefault(votes if candidacy.may_run else None, []).append(candidacy)
+    return [*groups.values()]
+
+
+def candidacy_text(*group: Candidacy) -> Text:
+    """Say who would vote for a server or one of the ``candidacy_groups``, why not all, and what comes first."""
+    candidacy = group[0]
+    members, server = candidacy.members, _NAMES.mentions([found.server for found in group])
     if not candidacy.may_run:
-        return say(
-            "{server} starts no <election>, because its log gives it no vote.", server=server
-        )
-    template = "In a new <term>, {server} gets {votes}"
+        template = "{server} starts no <election>, because its log gives it no vote."
+        if group[1:]:
+            template = "{server} start no <election>, because their logs give them no vote."
+        return say(template, server=server)
+    template = f"In a new <term>, {'each of ' if group[1:] else ''}{{server}} gets {{votes}}"
     if candidacy.voters:
         template += " ({voters})"
     template += ", and needs {needed}."
@@ -124,14 +137,7 @@ def candidacy_text(candidacy: Candidacy) -> Text:
             template += " It gets no vote from {higher}, whose last term is higher."
         if candidacy.longer:
             template += " It gets no vote from {longer}, whose last term is the same, but whose log is longer."
-    if candidacy.can_win and candidacy.is_leader:
-        template += " As a <leader>, it must first step down."
-    elif candidacy.can_win and candidacy.later_term:
-        template += (
-            " Its next <election> fails, because too many servers have voted in that term or are beyond it."
-            " It must time out again, for term {later} or later."
-        )
-    return say(
+    votes = say(
         template,
         server=server,
         old=_NAMES.mentions(members.outgoing),
@@ -143,8 +149,27 @@ def candidacy_text(candidacy: Candidacy) -> Text:
         higher=_NAMES.mentions(higher),
         longer=_NAMES.mentions(candidacy.longer),
         last=candidacy.last_term,
-        later=candidacy.later_term,
     )
+    return paragraph(votes, *_first_steps(group)) if candidacy.can_win else votes
+
+
+def _first_steps(group: Sequence[Candidacy]) -> Iterator[Text]:
+    """Say what the servers of a group must do before they can win."""
+    late: dict[int, list[int]] = {}
+    for candidacy in group:
+        if candidacy.is_leader:
+            leader = _NAMES.mention(candidacy.server) if group[1:] else "it"
+            yield say("As a <leader>, {leader} must first step down.", leader=leader)
+        elif candidacy.later_term:
+            late.setdefault(candidacy.later_term, []).append(candidacy.server)
+    for later, servers in late.items():
+        template = "The next <election> of {servers}" if group[1:] else "Its next <election>"
+        template += (
+            " fails, because too many servers have voted in that term or are beyond it."
+            " {they} must time out again, for term {later} or later."
+        )
+        they = "They" if servers[1:] else "It"
+        yield say(template, servers=_NAMES.mentions(servers), they=they, later=later)
 
 
 def fate_text(*group: EntryFate) -> Text:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from html import escape
 
-from raftviz.core.analysis.answers import EntryFate, PositionAnswers
+from raftviz.core.analysis.answers import Candidacy, EntryFate, PositionAnswers
 from raftviz.core.analysis.position_text import reading_remarks
 from raftviz.core.explain import answer_text
 from raftviz.core.sim.history import Moment
@@ -50,6 +50,15 @@ def _item(title: str, text: Text, *links: tuple[str, str]) -> str:
     )
 
 
+def _candidacy_links(group: list[Candidacy]) -> Iterator[tuple[str, str]]:
+    for candidacy in group:
+        name = f" S{candidacy.server}" if group[1:] else ""
+        if candidacy.can_win:
+            yield f"elect:{candidacy.server}", f"Show{name or ' me'}"
+        else:
+            yield f"server:{candidacy.server}", f"Why not{name}?"
+
+
 def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
     origin, position = answers.origin, answers.position
     if remarks := reading_remarks(position):
@@ -60,10 +69,8 @@ def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
     links = [("origin:0", "Show me")] if origin.reigns else []
     yield _item(f"Can these logs occur? {answer_text.origin_word(origin)}", reason, *links)
     yield _item("Who can win the next election?", answer_text.winners_text(answers))
-    for candidacy in answers.candidacies:
-        kind, words = ("elect", "Show me") if candidacy.can_win else ("server", "Why not?")
-        text = answer_text.candidacy_text(candidacy)
-        yield _item("", text, (f"{kind}:{candidacy.server}", words))
+    for alike in answer_text.candidacy_groups(answers):
+        yield _item("", answer_text.candidacy_text(*alike), *_candidacy_links(alike))
     for sentence in answers.restarts.sentences():
         yield _item("", sentence)
     if unknown := answers.why_fates_are_unknown:

@@ -106,6 +106,12 @@ class Answers(QWidget):
         self._examples = FlowRow(self.back, self.keep, self.loss, self.commit, spacing=4)
         parts = self.editor, self.verdicts, self._tools, self._examples, self.reasons
         column_layout(self, *parts, margins=0, spacing=6)
+        self._controller.session_changed.connect(self._end_marking)
+
+    def _end_marking(self) -> None:
+        """Let another run begin without marks. An edited position keeps them."""
+        if not self.editor.has_opened_session:
+            self.marking.setChecked(False)
 
     def show_session(self, session: Session) -> None:
         """Answer for the displayed position, as soon as it rests."""

@@ -81,6 +81,11 @@ class PositionEditor(QWidget):
         count, position = self._typed.get(session, (0, None))
         return position if count == session.count else None
 
+    @property
+    def has_opened_session(self) -> bool:
+        """Whether an edit of the position, or its undo, has opened the current session."""
+        return self._controller.own_session in self._series
+
     def follow(self) -> None:
         """Show the position of the displayed moment, unless the text already means it."""
         try:

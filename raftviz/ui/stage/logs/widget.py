@@ -409,7 +409,8 @@ class LogsView(PaintedArea):
         solved = self._shown_solution
         if (of := (table, grid)) != self._arranged_of:
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
-        fates = fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()
+        selected = self._selected, self._entry
+        fates = fate_pieces(solved, grid, selected, table.focus.deletions) if solved else ()
         marks = user_marks(table, grid, highlighted, self._picked)
         self._buttons = self.moves.pieces()
         return [

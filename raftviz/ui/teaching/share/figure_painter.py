@@ -63,7 +63,7 @@ def paint_figure(
     x, y = area.x() + (area.width() - grid.right) // 2, area.y()
     # The key below the rows ends at the right edge of the area.
     grid = replace(grid, room=grid.room._replace(width=area.right() - x))
-    fates = fate_pieces(answers, grid, (0, 0)) if answers else ()
+    fates = fate_pieces(answers, grid, (0, 0), table.focus.deletions) if answers else ()
     marks = user_marks(table, grid, frozenset(), pointed) if pointed else ()
     _paint_at(painter, QPointF(x, y), [*logs_pieces(table, grid), *marks, *fates], theme)
     boxes = {table.rows[at].server: grid.head(at) for at in grid.places.visible}

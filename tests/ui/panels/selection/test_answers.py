@@ -299,3 +299,25 @@ def test_other_logs_are_answered_with_the_changed_rule(person, qtbot):
         "can win",
         "cannot win",
     ]
+
+
+def test_another_run_begins_without_marks(person):
+    person.window.controller.open(board(WRITTEN))
+    assert not panel(person).marking.isChecked()
+
+
+def test_servers_with_the_same_votes_share_a_sentence_and_keep_their_links(person):
+    paste(person, "1 (leader) | 1 | 1")
+    page = panel(person).reasons.text()
+    assert (page.count("3 votes"), page.count('"elect:')) == (1, 3)
+
+
+def test_no_mark_covers_a_deleted_entry(person):
+    moves = "elect S1 with S2 S3; request x=1 to S1; elect S2 with S3 S4; request x=2 to S2"
+    person.window.controller.open(board(f"{moves}; copy S2 -> S1 S3"))
+    person.window.command_actions["answers"].trigger()
+    pieces = person.window.logs.pieces()
+    (struck,) = (piece.box for piece in pieces if getattr(piece.look, "is_struck", False))
+    marks = [piece.box for piece in pieces if getattr(piece.look, "lines", ()) == ("safe",)]
+    assert marks
+    assert not any(map(struck.touches, marks))
