@@ -8,6 +8,7 @@ from bisect import bisect_left
 import msgspec
 from msgspec.structs import replace
 
+from raftviz.core.explain.member_changes import MemberChanges, changes_in_request
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
@@ -47,6 +48,7 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     is_routine: bool = False
     is_uncertain: bool = False
     is_refusal_by_term: bool = False
+    changes: MemberChanges = ()
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -221,7 +223,7 @@ def _append_request(
     if entries := request.entries:
         first, last = entries[0].index, entries[-1].index
         text = f"store #{first}" if first == last else f"store #{first}–{last}"
-        return MessageWords(text, entries=entries)
+        return MessageWords(text, entries=entries, changes=changes_in_request(moment, flight))
     if _confirms_leader(moment, flight):
         return MessageWords("am I still leader?", "leader?")
     return None

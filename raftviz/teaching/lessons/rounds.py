@@ -70,7 +70,7 @@ def round_step(
     if (members := drawn.decision.server.log.configuration) and not members.outgoing:
         text = (
             f"The cluster has been reduced to {names(sorted(members.voters))}. "
-            f"The entries “joint” and “config” record this change. {text}"
+            f"The entry “joint” and the entry with “−” record this change. {text}"
         )
     return (
         f"# {title}\n\n{text}\n\n{directive_text('do', statements)}\n{_question(drawn, **settings)}"

@@ -6,6 +6,7 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
+from raftviz.core.explain.member_changes import JOINT, SOME_CHANGE, MemberChange
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import passenger_of, session_limit
@@ -51,13 +52,23 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     is_harmed: bool = False
     is_previous: bool = False
     """Whether a request only names the entry. Then its term is bold, and its text is small."""
+    shorter: tuple[str, ...] = ()
+    """The texts that replace the text of a change of the members if the tile is too narrow."""
 
 
 def tile_text(entry: Entry) -> str:
-    """Return the text on the tile of an entry. A no-op has none."""
+    """Return the text on the tile of an entry. A no-op has none, and ``with_change`` names new members."""
     if entry.configuration is not None:
-        return "joint" if entry.configuration.outgoing else "config"
+        return JOINT if entry.configuration.outgoing else SOME_CHANGE
     return _shown(entry.command.text) if entry.command else ""
+
+
+def with_change(look: TileLook, change: MemberChange | None) -> TileLook:
+    """Return a tile that says how its entry changes the members. Other tiles stay as they are."""
+    if change is None or not look.text:
+        return look
+    text, *shorter = map(for_display, change.labels)
+    return replace(look, text=text, shorter=tuple(shorter), is_configuration=True)
 
 
 def serial_text(entry: Entry, naming: Naming, *, is_numbered: bool = True) -> str:
@@ -134,6 +145,9 @@ def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing
     size, small = look.sizes
     term, text = _upper_text(room, look, typeface), NO_OP if look.is_no_op else look.text
     beside = typeface.width(term, small) + 4 if term and room.h < 2.2 * small else 0
+    for shorter in look.shorter:
+        if typeface.width(text, small) > room.w - beside:
+            text = shorter
     needed = typeface.width(text, small)
     is_own_word = look.is_no_op or look.is_configuration
     if is_own_word and not term:  # Otherwise the tile would be blank.

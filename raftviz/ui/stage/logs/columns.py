@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from raftviz.core.explain.member_changes import MemberChange
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
@@ -42,6 +43,7 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     """The index that has only the button for the next entry. Its column shrinks first."""
     abreast: int = 1
     """The number of tiles that stand side by side above a marked column."""
+    changes: frozenset[MemberChange] = frozenset()
 
     @property
     def capacity(self) -> int:
@@ -115,9 +117,11 @@ def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> fl
 
 
 def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
-    """Return the width of a column. Only a long command asks for more than the usual width."""
+    """Return the width of a column. Only a long text asks for more than the usual width."""
     entries = [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
-    widths = [text_width(tile_text(entry), room.size) + 5 for entry in entries if entry.command]
+    texts = [tile_text(entry) for entry in entries if entry.command]
+    texts += [change.labels[0] for change in room.changes if change.entry_index == index]
+    widths = [text_width(text, room.size) + 5 for text in texts]
     return min(ceil(max([room.tight, *widths])), _WIDEST * room.size) + room.term
 
 

@@ -339,7 +339,8 @@ def grid_for(
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
     committed = table.committed
     abreast = 2 if places.has_low_band and committed.conflicts else 1
-    across = ColumnRoom(left, free, small, fold, tight, term, unused, abreast)
+    changes = table.changes if table.has_commands else frozenset()
+    across = ColumnRoom(left, free, small, fold, tight, term, unused, abreast, changes)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
         important, conflicts = (
@@ -404,7 +405,7 @@ def _logs_width(table: LogsTable, last: int) -> float:
         return last * _TERM_ONLY
     extent, size = table.extent, _LARGEST_PX
     term = _TERM_BESIDE * size if table.has_serials else 0
-    room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term)
+    room = ColumnRoom(0, 0, size, 0, _COMMAND * size, term, changes=table.changes)
     indexes = range(extent.compacted + 1, last + 1)[-_MOST_SLIDE_COLUMNS:]
     tiles = sum(wanted_width(extent.logs, index, room) for index in indexes) / size
     return tiles + SNAPSHOT * bool(extent.compacted)
@@ -414,7 +415,7 @@ def grid_basis(table: LogsTable) -> object:
     """Return what the grid depends on. Tables of the same servers with an equal basis have equal grids."""
     focus = table.focus
     named = focus.entries, focus.check, focus.deletions, table.selected_check, table.counted_indexes
-    rows = [row.head.label for row in table.rows]
+    rows = [row.head.label for row in table.rows], table.changes
     parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
     return (
         table.extent,

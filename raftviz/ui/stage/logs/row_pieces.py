@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from raftviz.core.explain.member_changes import MemberChanges, change_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.viewpoint import PREVIOUS
 from raftviz.raft.log import Entry, Log
@@ -10,6 +11,7 @@ from raftviz.ui.base.theme.entry_tile import (
     TileLook,
     serial_text,
     tile_text,
+    with_change,
 )
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
@@ -74,7 +76,7 @@ def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Pi
                 is_harmed=index in marks.harmed,
                 is_previous=entry.command is PREVIOUS,
             )
-            yield Piece(look, box, entry)
+            yield Piece(with_change(look, change_at(body.changes, index)), box, entry)
         elif index in marks.gaps:
             word = fitting(("missing", "–"), shape.small, column.w - 6)
             yield Piece(CapsuleLook((word,), "conflict", shape.small), box)
@@ -88,11 +90,15 @@ def commitment(index: int, known: int | None) -> Commitment:
 
 
 def beside_tiles(
-    row: LogRow, deleted: tuple[Entry, ...], grid: LogGrid, marks: TileMarks
+    row: LogRow,
+    deleted: tuple[Entry, ...],
+    grid: LogGrid,
+    marks: TileMarks,
+    deleted_changes: MemberChanges = (),
 ) -> Iterator[Piece]:
     """Yield the deleted entries, the signs of indexes, and the two lines of a card."""
     size, lines, first, second = grid.shape.small, grid.places.lines, grid.facts, grid.note
-    struck = [*_deleted(deleted, row.body, grid, marks)]
+    struck = [*_deleted(deleted, deleted_changes, row.body, grid, marks)]
     yield from struck
     yield from (_pointer(name, index, grid) for name, index in row.pointers)
     taken = [piece.box for piece in struck if piece.box.y]
@@ -130,14 +136,19 @@ def widest_span(line: Box, taken: Iterable[Box]) -> Box:
 
 
 def _deleted(
-    entries: tuple[Entry, ...], body: RowBody, grid: LogGrid, marks: TileMarks
+    entries: tuple[Entry, ...],
+    changes: MemberChanges,
+    body: RowBody,
+    grid: LogGrid,
+    marks: TileMarks,
 ) -> Iterator[Piece]:
     sizes, shown = (grid.shape.size, grid.shape.small), {*grid.indexes}
     for entry in entries:
         is_gone = entry.index in shown and body.log.slice(entry.index, entry.index) != (entry,)
         if is_gone and (box := deleted_box(entry.index, body.log, grid)):
             has_term, is_no_op = marks.has_terms, entry.content is None
-            text = tile_text(entry)
+            change = change_at(changes, entry.index)
+            text = change.labels[0] if change else tile_text(entry)
             # In the gap, the command matters more than the term, which the outline shows.
             if (
                 box.y
@@ -145,18 +156,8 @@ def _deleted(
                 and fitting((f"t{entry.term}  {text}", text, ""), sizes[1], box.w - 4) == text
             ):
                 has_term = False
-            yield Piece(
-                TileLook(
-                    entry.term,
-                    text,
-                    sizes,
-                    has_term,
-                    is_no_op,
-                    is_struck=True,
-                    is_configuration=entry.configuration is not None,
-                ),
-                box,
-            )
+            look = TileLook(entry.term, text, sizes, has_term, is_no_op, is_struck=True)
+            yield Piece(with_change(look, change), box)
 
 
 def deleted_box(index: int, log: Log, grid: LogGrid) -> Box | None:

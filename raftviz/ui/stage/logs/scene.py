@@ -91,7 +91,8 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         body = ScenePart(body_pieces, (row.body, marks[at], shape))
         deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
         if row.note or row.pointers or row.facts or row.machine_facts or row.incoming or deleted:
-            side = ScenePart(beside_tiles, (row, deleted, grid, marks[at]))
+            changes = table.focus.deleted_changes(row.server)
+            side = ScenePart(beside_tiles, (row, deleted, grid, marks[at], changes))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
     room = grid.room
     symbols = key_symbols(table, has_ring=room.has_ring, of_cards=room.has_key_of_cards)

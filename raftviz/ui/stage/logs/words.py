@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from raftviz.core.explain.field_text import entry_words
+from raftviz.core.explain.member_changes import MemberChanges, change_at
 from raftviz.core.explain.unknown_values import UNKNOWN
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.viewpoint import LAST, PREVIOUS
@@ -102,7 +103,8 @@ def cell_words(table: LogsTable, row: LogRow, index: int, details: Iterable[str]
     if index <= log.snapshot_index:
         words = f"{name} has a snapshot of all entries up to entry {log.snapshot_index}."
         return f"{words}\nIt contains: {body.state}" if body.state else words
-    title = _title(log[index], body.naming) if body.first <= index <= log.last_index else ""
+    has_tile = body.first <= index <= log.last_index
+    title = _title(log[index], body.naming, body.changes) if has_tile else ""
     return _text(table, (title, *details, *_mark_lines(table, row, index)))
 
 
@@ -117,7 +119,7 @@ def _mark_lines(table: LogsTable, row: LogRow, index: int) -> Iterator[Text]:
                     "Just {verb} from the log of {name}: {title}.",
                     verb=deletion.verb,
                     name=row.head.name,
-                    title=_title(entry, naming),
+                    title=_title(entry, naming, deletion.changes),
                 )
     if check and check.index == index and row.server in (check.leader, check.follower):
         yield check.words(naming)
@@ -127,12 +129,15 @@ def _mark_lines(table: LogsTable, row: LogRow, index: int) -> Iterator[Text]:
         yield f"Entry {index} is missing, and its place is marked red."
 
 
-def _title(entry: Entry, naming: Naming) -> Text:
+def _title(entry: Entry, naming: Naming, changes: MemberChanges = ()) -> Text:
     if entry.command is UNKNOWN_COMMAND and not entry.term:
         return f"Entry {entry.index}, unknown"
     if entry.command is PREVIOUS or entry.command is LAST:
         return say("{index:Entry}[, <term> {term}]", index=entry.index, term=entry.term)
-    return say("{index:Entry}, {entry}", index=entry.index, entry=entry_words(entry, naming))
+    title = say("{index:Entry}, {entry}", index=entry.index, entry=entry_words(entry, naming))
+    if (change := change_at(changes, entry.index)) and change.words:
+        return say("{title} ({change})", title=title, change=change.words)
+    return title
 
 
 def _text(table: LogsTable, lines: Iterable[Text]) -> str:

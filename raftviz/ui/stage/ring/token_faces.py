@@ -7,6 +7,7 @@ from math import ceil, inf
 
 from msgspec.structs import replace
 
+from raftviz.core.explain.member_changes import MemberChanges, change_at
 from raftviz.core.explain.message_words import MessageWords
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.addresses import Address
@@ -49,18 +50,20 @@ def part_width(text: str, font: float) -> float:
     return text_width(text, font) + 0.35 * font if text else 0.8 * font
 
 
-def _tiles(entries: Sequence[Entry]) -> tuple[TokenTile, ...]:
+def _tiles(entries: Sequence[Entry], changes: MemberChanges) -> tuple[TokenTile, ...]:
     """Return a tile for each entry, or else for each term, or else one neutral tile for all."""
     groups: list[Sequence[Entry]] = [[entry] for entry in entries[: _MOST_TILES + 1]]
     if sum(len(f"#{group[0].index}") for group in groups) > _MOST_CHARACTERS:
         groups = [[*group] for _, group in groupby(entries, lambda entry: entry.term)]
         if len(groups) >= _MOST_TILES:
             groups = [entries]
-    return tuple([_tile(group[0], group[-1]) for group in groups])
+    return tuple([_tile(group[0], group[-1], changes) for group in groups])
 
 
-def _tile(first: Entry, last: Entry) -> TokenTile:
+def _tile(first: Entry, last: Entry, changes: MemberChanges) -> TokenTile:
     text = f"#{first.index}" if first is last else f"#{first.index}–{last.index}"
+    if first is last and (change := change_at(changes, first.index)) and change.words:
+        text = next((label for label in change.labels if len(label) <= _MOST_CHARACTERS), text)
     return TokenTile(text, first_with_color(first.term) if first.term == last.term else 0)
 
 
@@ -84,7 +87,7 @@ def token_face(
             return replace(face, mark="yes")
         return replace(face, mark="ask") if is_request else face
     text = short_terms(words.label) if words.is_refusal_by_term else words.label
-    if tiles := _tiles(words.entries):
+    if tiles := _tiles(words.entries, words.changes):
         wide = sum(part_width(tile.text, font) for tile in tiles) + 4
     else:
         wide = text_width(text, font) + (0.6 + MARK * bool(mark)) * font

@@ -132,8 +132,8 @@ cell:hidden | Commits are hidden | An empty tile: the picture does not show whet
     of a commit, for example during a question.
 cell:no-op | No-op | An entry without a command. Each leader begins its term with one. In a narrow
     column, it shows only its term.
-cell:members | New members | An entry that changes the members of the cluster. It says “joint” if both
-    the old and the new voters decide. Select it to see the members.
+cell:members | New members | “+S4” adds a voter, and “−S2” removes one. “learner S4” or “(+S4)” adds a
+    server without a vote. After “joint”, both the old and the new voters decide.
 cell:skipped | Skipped repeat | ↺: the server had already executed this command, so it has not executed
     it again.
 cell:struck | Deleted | The server has just deleted this entry. If another entry has replaced it, it

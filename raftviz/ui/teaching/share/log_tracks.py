@@ -12,10 +12,11 @@ from functools import lru_cache
 from msgspec.structs import replace
 
 from raftviz.core.explain.field_text import entry_words
+from raftviz.core.explain.member_changes import MemberChange, change_at
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text
+from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
@@ -36,7 +37,7 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene
 from raftviz.ui.stage.model.cards.notes import wordings
-from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
+from raftviz.ui.stage.model.cards.table import LogsTable, RowBody, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.help.legend_model import kinds_of_piece
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
@@ -165,7 +166,7 @@ class LogTracks:
                             count, (log.snapshot_index, row.body.known or 0)
                         )
             if log is not self._logs[server]:
-                self._note_cells(count, server, log, is_told=row.body.known is not None)
+                self._note_cells(count, server, row.body)
         tracks["places"].note(count, places)
 
     def _changes(self, key: object, part: ScenePart | SceneRow) -> bool:
@@ -187,8 +188,9 @@ class LogTracks:
         last = shape.columns[-1].last if shape.columns else 0
         return self._lists.number((last, *columns))
 
-    def _note_cells(self, count: int, server: int, log: Log, *, is_told: bool) -> None:
+    def _note_cells(self, count: int, server: int, body: RowBody) -> None:
         """Note two tiles for each new entry: before and after the server knows that it is committed."""
+        log, is_told = body.log, body.known is not None
         old, tracks, self._logs[server] = self._logs[server], self._cells[server], log
         assert self._grid is not None
         same = log.last_common_index(old) if log.snapshot_index >= old.snapshot_index else 0
@@ -196,16 +198,28 @@ class LogTracks:
         for entry in log.slice(max(same + 1, self._first), log.last_index):
             high = self._grid.shape.high
             kinds = ("open", "known") if is_told else ("hidden", "hidden")
-            tiles = [self._cell(entry, high, commit, has_term=has_terms) for commit in kinds]
+            change = change_at(body.changes, entry.index)
+            tiles = [
+                self._cell(entry, change, high, commit, has_term=has_terms) for commit in kinds
+            ]
             tracks[entry.index].note(count, tiles)
         for index in range(max(log.last_index + 1, self._first), old.last_index + 1):
             tracks[index].note(count, 0)
 
-    def _cell_symbol(self, entry: Entry, high: float, commit: Commitment, *, has_term: bool) -> int:
+    def _cell_symbol(
+        self,
+        entry: Entry,
+        change: MemberChange | None,
+        high: float,
+        commit: Commitment,
+        *,
+        has_term: bool,
+    ) -> int:
         assert self._grid is not None
         shape = self._grid.shape
         sizes, is_no_op = (shape.small, shape.small), entry.content is None
         look = TileLook(entry.term, tile_text(entry), sizes, has_term, is_no_op, commit)
+        look = with_change(look, change)
         return self._symbol(
             look, _COLUMN * shape.small - 4, high, self._about(entry, _COMMIT_WORDS[commit])
         )

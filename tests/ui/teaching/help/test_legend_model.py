@@ -55,6 +55,7 @@ SHOWN = {
     },
     TileLook: {
         "is_configuration": {"cell:members"},
+        "shorter": {"cell:members"},
         "is_skipped": {"cell:skipped"},
         "is_no_op": {"cell:no-op"},
         "commit": {"cell:known", "cell:open", "cell:hidden"},

@@ -103,7 +103,7 @@ class RowsInput(QObject):
             (leader, index), server = self._dragged, self._server_at(mouse)
             preview = model.preview(model.copy(leader, server, index) if server else None)
             if entry := model.draggable_entry(leader, index):
-                tile = offers.dragged_tile(entry, mouse.x(), mouse.y())
+                tile = offers.dragged_tile(leader, entry, mouse.x(), mouse.y())
                 return [*offers.pieces(None, 0, preview), tile]
         if pointed := self._focused_offer or self.offer_at(mouse):
             return [*offers.pieces(pointed, pointed.server, model.preview(pointed.move))]

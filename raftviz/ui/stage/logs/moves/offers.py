@@ -5,8 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.member_changes import change_at
 from raftviz.raft.log import Entry
-from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
+from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
 from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
@@ -174,10 +175,12 @@ class MoveOffers:
         if pointed:
             yield Piece(SELECTION, pointed.box.grown(1, 1))
 
-    def dragged_tile(self, entry: Entry, x: float, y: float) -> Piece:
+    def dragged_tile(self, server: int, entry: Entry, x: float, y: float) -> Piece:
         """Return the tile of an entry that the user drags."""
         shape, has_term = self.grid.shape, self.table.has_terms
         look = TileLook(entry.term, tile_text(entry), (shape.size, shape.small), has_term)
+        body = self.table.rows[self.table.place_of(server)].body
+        look = with_change(look, change_at(body.changes, entry.index))
         return Piece(look, Box.around(x, y, 1.8 * shape.size, shape.high / 2))
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 
 import msgspec
 
+from raftviz.core.explain.member_changes import MemberChanges, changes_in_log
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.properties.data_losses import has_deleted_data
 from raftviz.core.session.milestone_index import QUIET_HEARTBEATS
@@ -23,6 +24,8 @@ class Deletion(msgspec.Struct, frozen=True, gc=False):
     server: int
     entries: tuple[Entry, ...]
     is_loss: bool = False
+    changes: MemberChanges = ()
+    """The changes of the members in the log before the deletion."""
 
     @property
     def verb(self) -> str:
@@ -51,6 +54,10 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
         """Return the entries that a server has just deleted."""
         return next((found.entries for found in self.deletions if found.server == server), ())
 
+    def deleted_changes(self, server: int) -> MemberChanges:
+        """Return how the entries that a server has just deleted would have changed the members."""
+        return next((found.changes for found in self.deletions if found.server == server), ())
+
 
 def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
     """Return what the rows show of the subject. Checks and deletions that would reveal a secret are omitted.
@@ -70,7 +77,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         follower = state.all_hosts[check.follower]
         if shown_log(follower).term_at(check.index) != check.found:
             check = None  # The row no longer shows what the follower has compared.
-    deletions = () if moment.secrecy.shows_only_facts else tuple(_deletions(records))
+    deletions = () if moment.secrecy.shows_only_facts else tuple(_deletions(moment, records))
     if deletions and not moment.network.is_whiteboard:
         deletions += tuple(_same_deletions(moment, subject.number, deletions[0]))
     return LogsFocus(
@@ -82,12 +89,12 @@ def _same_deletions(moment: Moment, number: int, told: Deletion) -> Iterator[Del
     """Yield how other servers have deleted the same entries, at about the time of the event ``number``."""
     branch, near_us = moment.branch, QUIET_HEARTBEATS * moment.history.settings.heartbeat_us
     first, last = (branch.count_at(branch[number].time_us + by) for by in (-near_us, near_us))
-    for other in _deletions(branch.records(first, min(last, moment.count))):
+    for other in _deletions(moment, branch.records(first, min(last, moment.count))):
         if other.server != told.server and other.entries[0] == told.entries[0]:
             yield other
 
 
-def _deletions(records: Iterable[Record]) -> Iterator[Deletion]:
+def _deletions(moment: Moment, records: Iterable[Record]) -> Iterator[Deletion]:
     for record in records:
         before, after = record.before, record.after
         if not isinstance(before, Host) or not isinstance(after, Host):
@@ -102,4 +109,4 @@ def _deletions(records: Iterable[Record]) -> Iterator[Deletion]:
         if entries := old.slice(max(kept, old.snapshot_index) + 1, old.last_index):
             is_fault = isinstance(record.event, Acted) and has_deleted_data(record)
             is_loss = is_fault or CRASHED in (before.status, after.status)
-            yield Deletion(after.id, entries, is_loss)
+            yield Deletion(after.id, entries, is_loss, changes_in_log(moment, before))

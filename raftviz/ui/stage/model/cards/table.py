@@ -14,6 +14,12 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.harm import NO_HARM, Harm
+from raftviz.core.explain.member_changes import (
+    MemberChange,
+    MemberChanges,
+    changes_in_log,
+    changes_in_request,
+)
 from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
 from raftviz.core.explain.relevance import has_had_leader, is_contested
@@ -85,6 +91,7 @@ class RowBody(msgspec.Struct, frozen=True, gc=False):
     first: int = 0
     skipped: frozenset[int] = frozenset()
     naming: Naming = STANDARD_NAMING
+    changes: MemberChanges = ()
 
 
 class LogRow(msgspec.Struct, frozen=True, gc=False):
@@ -177,6 +184,12 @@ class LogsTable:
         """The indexes that are folded last: the ends of the harm and of the subject's entries."""
         harmed, entries = self.harmed_indexes, self.focus.entries
         return *harmed[:1], *harmed[-1:], *[entry.index for entry in entries[-1:] + entries[:1]]
+
+    @property
+    def changes(self) -> frozenset[MemberChange]:
+        """The changes of the members that tiles name. Their columns can be wider than others."""
+        kept = [change for row in self.rows for change in row.body.changes]
+        return frozenset(kept).union(*[deletion.changes for deletion in self.focus.deletions])
 
     def place_of(self, server: int) -> int:
         """Return the number of a server's row, from 0."""
@@ -329,7 +342,11 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     for server in dict.fromkeys(filter(None, (sender, you, *(hosts if counts else ())))):
         host = hosts[server]
         log = host.server.log
-        body = RowBody(log, first=named or 0, naming=state.moment.naming)
+        if flight and named is not None:
+            changes = changes_in_request(state.moment, flight)
+        else:
+            changes = changes_in_log(state.moment, host)
+        body = RowBody(log, first=named or 0, naming=state.moment.naming, changes=changes)
         pointers: Pointers = ()
         if server == you:
             has_commits = state.moment.secrecy.shows_own_commits
@@ -373,6 +390,7 @@ def _body(state: StageState, host: Host, known: int | None) -> RowBody:
         values,
         host.unknown,
         naming=state.moment.naming,
+        changes=changes_in_log(state.moment, host),
     )
 
 

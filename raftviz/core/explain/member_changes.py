@@ -1,0 +1,144 @@
+"""Says what an entry changes about the members: “+S4”, “−S2”, “learner S4” or “joint”.
+
+An entry contains only the new members. So it is compared with the members that precede it in its log.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.raft.addresses import Naming
+from raftviz.raft.log import Entry, Log
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.quorum import Configuration
+from raftviz.system.word_lists import listed
+
+JOINT, SOME_CHANGE = "joint", "members"
+
+
+class MemberChange(NamedTuple):
+    """The ``labels`` for the tile of an entry, the longest first, and the ``words`` for a screen reader."""
+
+    entry_index: int
+    labels: tuple[str, ...]
+    words: str = ""
+
+
+MemberChanges = tuple[MemberChange, ...]
+
+
+def change_at(changes: MemberChanges, index: int) -> MemberChange | None:
+    """Return what the entry at an index changes, or None if it is an ordinary entry."""
+    for change in changes:
+        if change.entry_index == index:
+            return change
+    return None
+
+
+def changes_in_log(moment: Moment, host: Host) -> MemberChanges:
+    """Return the changes in the log that the card of a server shows."""
+    log = shown_log(host)
+    return tuple(
+        change_between(members_after(moment, log, index - 1), members, index, moment.naming)
+        for index, members in log.configurations
+        if index > log.snapshot_index
+    )
+
+
+def changes_in_request(moment: Moment, flight: Flight) -> MemberChanges:
+    """Return the changes that a message carries. A deciding server compares them only with its own log."""
+    request = flight.message
+    if not isinstance(request, AppendEntriesRequest):
+        return ()
+    if not any(entry.configuration for entry in request.entries):
+        return ()
+    index = request.prev_log_index
+    matching = (
+        log for log in _known_logs(moment, flight) if log.term_at(index) == request.prev_log_term
+    )
+    log = next(matching, None)
+    before = None if log is None else members_after(moment, log, index)
+    return tuple(_changes(request.entries, before, moment.naming))
+
+
+def _known_logs(moment: Moment, flight: Flight) -> Iterator[Log]:
+    """Yield the logs that can contain the entries before those of a request."""
+    sent = max(0, flight.cause)
+    if not moment.secrecy.viewpoint:
+        # The event that sends a request can also append or compact its previous entry.
+        for count in (sent, flight.cause + 1):
+            yield moment.history.host_at(moment.branch, flight.source, count).server.log
+    yield moment.history.host_at(moment.branch, flight.target, sent).server.log
+
+
+def _changes(
+    entries: Iterable[Entry], before: Configuration | None, naming: Naming
+) -> Iterator[MemberChange]:
+    for entry in entries:
+        if entry.configuration is not None:
+            yield change_between(before, entry.configuration, entry.index, naming)
+            before = entry.configuration
+
+
+def members_after(moment: Moment, log: Log, index: int) -> Configuration | None:
+    """Return the members after an entry of a log, or None if a recording does not tell them."""
+    since = max([at for at, _ in log.configurations if at <= index], default=0)
+    if moment.history.is_recording and (
+        since < log.snapshot_index
+        or any(entry.command is UNKNOWN_COMMAND for entry in log.slice(since + 1, index))
+    ):
+        return None
+    return log.configuration_at(index) or moment.history.cluster.configuration
+
+
+@lru_cache(maxsize=256)
+def change_between(
+    before: Configuration | None, after: Configuration, index: int, naming: Naming
+) -> MemberChange:
+    """Return how the entry at ``index`` changes the voters, or else the learners."""
+    if after.outgoing:
+        return MemberChange(index, (JOINT,), "begins joint consensus")
+    unnamed = MemberChange(index, (SOME_CHANGE, "±"))
+    if before is None:
+        return unnamed
+
+    def names(servers: Iterable[int], without: Iterable[int]) -> list[str]:
+        return [*map(naming.name, sorted({*servers} - {*without}))]
+
+    voters = before.outgoing or before.voters
+    added, removed = names(after.voters, voters), names(voters, after.voters)
+    if added or removed:
+        return MemberChange(index, _signed(added, removed), _words(added, removed, "voter"))
+    added, removed = names(after.learners, before.learners), names(before.learners, after.learners)
+    if added or removed:
+        signed = _signed(added, removed)
+        noun = "learners" if len(added + removed) > 1 else "learner"
+        label = f"{noun} {signed[0] if removed else ' '.join(added)}"
+        labels = label, *[f"({text})" for text in signed]
+        return MemberChange(index, labels, _words(added, removed, "learner"))
+    if promoted := names(after.promoted, before.promoted):
+        text = " ".join(promoted)
+        labels = f"prepare {text}", f"({text})", "±"
+        return MemberChange(index, labels, f"prepares the promotion of {listed(promoted)}")
+    return unnamed
+
+
+def _signed(added: Sequence[str], removed: Sequence[str]) -> tuple[str, ...]:
+    """Return “+S4 +S5”, and shorter forms for narrow tiles."""
+    groups = {sign: names for sign, names in (("+", added), ("−", removed)) if names}
+    named = [sign + name for sign, names in groups.items() for name in names]
+    # “+2” would be read as the server S2.
+    signs = "".join(text[0] for text in named)
+    return " ".join(named), "".join(named), signs, "".join(groups)
+
+
+def _words(added: Sequence[str], removed: Sequence[str], noun: str) -> str:
+    return ", and ".join(
+        f"{verb} the {noun}{'s' if names[1:] else ''} {listed(names)}"
+        for verb, names in (("adds", added), ("removes", removed))
+        if names
+    )

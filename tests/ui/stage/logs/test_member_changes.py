@@ -1,0 +1,99 @@
+"""A tile says how its entry changes the members."""
+
+from functools import cache
+
+import attrs
+import pytest
+
+from raftviz.core.explain.member_changes import change_between
+from raftviz.core.explain.message_words import stage_words
+from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.quorum import Configuration
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.row_pieces import body_pieces
+from raftviz.ui.stage.logs.tile_marks import TileMarks
+from raftviz.ui.stage.logs.words import cards_text
+from raftviz.ui.stage.ring.token_faces import token_face
+from tests.core.sim.whiteboards import board
+from tests.ui.stage.logs.tables import pieces, table_at
+
+WIDE = LogsRoom(1000, 600)
+COPY = "copy S1 -> S2 S3 S4"
+LED = f"elect S1 with S2 S3; request x=1 to S1; {COPY} S5"
+REMOVING = f"{LED}; members S1 S2 S3 S4"
+LEARNING = f"{REMOVING}; {COPY}; members S1 S2 S3 S4 S5"
+RETURNED = f"{LEARNING}; {COPY} S5; {COPY} S5"
+COMPACTED = f"{REMOVING}; {COPY}; snapshot S1; members S1 S2 S3"
+OVERWRITTEN = f"{REMOVING}; elect S2 with S3 S5; request x=2 to S2; copy S2 -> S1"
+
+
+@cache
+def after(moves):
+    return board(moves).moment
+
+
+def first_row(moment):
+    table = table_at(moment)
+    row = body_pieces(table.rows[0].body, TileMarks(), grid_for(table, WIDE).shape)
+    return [piece.look.text for piece in row if getattr(piece.look, "is_configuration", False)]
+
+
+def request_to_s2(moment):
+    return next(
+        flight
+        for flight in reversed(moment.state.flights.values())
+        if flight.target == 2 and getattr(flight.message, "entries", ())
+    )
+
+
+@pytest.mark.parametrize(
+    ("moves", "texts"),
+    [
+        (RETURNED, ["−S5", "learner S5", "+S5"]),
+        (f"{LED}; members S1 S2 S3; {COPY}", ["joint", "−S4 −S5"]),
+        (COMPACTED, ["−S4"]),
+    ],
+)
+def test_the_tiles_of_a_card_name_their_changes(moves, texts):
+    assert first_row(after(moves)) == texts
+
+
+def test_a_struck_tile_names_its_change():
+    tiles = pieces(after(OVERWRITTEN), TileLook, WIDE)
+    assert [tile.look.text for tile in tiles if tile.look.is_struck] == ["−S5"]
+
+
+def test_a_listener_hears_the_change():
+    text = cards_text(table_at(after(RETURNED)))
+    assert text.index("adds the learner S5") < text.index("adds the voter S5")
+
+
+@pytest.mark.parametrize(("moves", "text"), [(LEARNING, "(+S5)"), (COMPACTED, "−S4")])
+def test_a_token_names_the_change(moves, text):
+    words = stage_words(after(moves), request_to_s2(after(moves)), has_terms=True)
+    assert token_face("stack", 1, words, 12).tiles[-1].text == text
+
+
+def test_a_deciding_server_compares_a_request_with_its_own_log():
+    moment = after(COMPACTED)
+    secrecy = Secrecy().seen_from(Viewpoint(2, request_to_s2(moment).id))
+    assert first_row(attrs.evolve(moment, secrecy=secrecy)) == ["−S4"]
+
+
+@pytest.mark.parametrize(
+    ("before", "members", "label"),
+    [
+        (None, Configuration((1,)), "members"),
+        (Configuration((1, 2)), Configuration((1, 3)), "+S3 −S2"),
+        (Configuration((1,), learners=(2,)), Configuration((1,)), "learner −S2"),
+        (
+            Configuration((1,), learners=(2,), permanent=(2,)),
+            Configuration((1,), learners=(2,), permanent=(2,), promoted=(2,)),
+            "prepare S2",
+        ),
+    ],
+)
+def test_rare_changes_have_their_own_labels(before, members, label):
+    assert change_between(before, members, 1, STANDARD_NAMING).labels[0] == label
