@@ -30,6 +30,9 @@ class MemberChange(NamedTuple):
 
 MemberChanges = tuple[MemberChange, ...]
 
+CommittedChanges = tuple[tuple[Entry, MemberChange], ...]
+"""Changes with their entries, because a bug can commit two entries at one index."""
+
 
 def change_at(changes: MemberChanges, index: int) -> MemberChange | None:
     """Return what the entry at an index changes, or None if it is an ordinary entry."""
@@ -47,6 +50,20 @@ def changes_in_log(moment: Moment, host: Host) -> MemberChanges:
         for index, members in log.configurations
         if index > log.snapshot_index
     )
+
+
+def committed_changes(moment: Moment) -> CommittedChanges:
+    """Return the changes in the committed log."""
+    found = []
+    for part in moment.committed.log.parts:
+        before = None if part.snapshot_index else moment.history.cluster.configuration
+        for index, members in part.configurations:
+            if index > part.snapshot_index:
+                if moment.history.is_recording:
+                    before = members_after(moment, part, index - 1)
+                found.append((part[index], change_between(before, members, index, moment.naming)))
+            before = members
+    return tuple(found)
 
 
 def changes_in_request(moment: Moment, flight: Flight) -> MemberChanges:
@@ -86,12 +103,11 @@ def _changes(
 
 def members_after(moment: Moment, log: Log, index: int) -> Configuration | None:
     """Return the members after an entry of a log, or None if a recording does not tell them."""
-    since = max([at for at, _ in log.configurations if at <= index], default=0)
-    if moment.history.is_recording and (
-        since < log.snapshot_index
-        or any(entry.command is UNKNOWN_COMMAND for entry in log.slice(since + 1, index))
-    ):
-        return None
+    if moment.history.is_recording:
+        since = max([at for at, _ in log.configurations if at <= index], default=0)
+        commands = (entry.command for entry in log.slice(since + 1, index))
+        if since < log.snapshot_index or any(command is UNKNOWN_COMMAND for command in commands):
+            return None
     return log.configuration_at(index) or moment.history.cluster.configuration
 
 

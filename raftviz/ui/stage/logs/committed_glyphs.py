@@ -64,12 +64,13 @@ def _text(look: CommittedLook, width: float, typeface: Typeface) -> str:
     """Return the command, or the term if the command has no room. Only a user's command can be shortened."""
     if look.is_command and width >= _SHORTENED * look.size:
         return look.text
-    return first_fitting((look.text, look.short_text), look.size, width, typeface)
+    return first_fitting((look.text, *look.shorter, look.short_text), look.size, width, typeface)
 
 
 def _one_line(look: CommittedLook, index: str, width: float, typeface: Typeface) -> str:
     """Return index and command. In a narrow tile, a rival keeps its command, and other entries their index."""
-    texts = f"{index} {look.text}", f"{index.removeprefix('#')} {look.text}"
+    starts = index, index.removeprefix("#")
+    texts = tuple(f"{start} {text}" for text in (look.text, *look.shorter) for start in starts)
     if text := first_fitting(texts, look.size, width - 1, typeface):
         return text
     if look.is_disputed:

@@ -2,9 +2,11 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.explain.member_changes import CommittedChanges
 from raftviz.core.sim.committed_log import CommittedLog
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry
+from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.short_terms import short_terms
@@ -15,7 +17,11 @@ from raftviz.ui.stage.logs.tile_marks import TileMarks
 
 
 def committed_pieces(
-    grid: LogGrid, line: Box, committed: CommittedLog, marks: TileMarks
+    grid: LogGrid,
+    line: Box,
+    committed: CommittedLog,
+    marks: TileMarks,
+    changes: CommittedChanges = (),
 ) -> Iterator[Piece]:
     """Yield the band with its label, and the tiles and folds on it."""
     shape, size = grid.shape, grid.shape.small
@@ -28,7 +34,7 @@ def committed_pieces(
     for first, last, x, wide, is_fold in columns:
         box, end = Box(x + 2, y, wide - 4, high), min(last, committed.last_index)
         if not is_fold:
-            yield from _tiles(grid, box, committed, first, marks)
+            yield from _tiles(grid, box, committed, first, marks, changes)
         elif text := fitting((f"#{first} … #{end}" if first < end else f"#{end}", ""), size, box.w):
             yield Piece(TextLook(text, size), box.grown(2, 0))
         else:
@@ -36,7 +42,12 @@ def committed_pieces(
 
 
 def _tiles(
-    grid: LogGrid, box: Box, committed: CommittedLog, index: int, marks: TileMarks
+    grid: LogGrid,
+    box: Box,
+    committed: CommittedLog,
+    index: int,
+    marks: TileMarks,
+    changes: CommittedChanges,
 ) -> Iterator[Piece]:
     """Yield the tiles of an index. Rivals share its place in equal parts."""
     size, entries = grid.shape.small, committed.entries_at(index)
@@ -50,6 +61,9 @@ def _tiles(
             wide, high = box.w // -(-count // down), (box.h + 2) // down
             place = Box(box.x + rank // down * wide, box.y - 1 + rank % down * high, wide, high)
         command = _command(entry) if marks.has_commands else ""
+        shorter: list[str] = []
+        if command and entry.configuration and (change := dict(changes).get(entry)):
+            command, *shorter = map(for_display, change.labels)
         look = CommittedLook(
             index,
             entry.term,
@@ -59,6 +73,7 @@ def _tiles(
             is_command=bool(command and entry.command),
             is_disputed=count > 1,
             rank=rank,
+            shorter=tuple(shorter),
         )
         yield Piece(look, place)
 

@@ -80,7 +80,9 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     ends = committed.last_index, table.used_index
     return (
         ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
-        ScenePart(committed_pieces, (grid, lines.committed, committed, marks)),
+        ScenePart(
+            committed_pieces, (grid, lines.committed, committed, marks, table.committed_changes)
+        ),
         ScenePart(receipt_pieces, (grid, whole, kept)),
     )
 

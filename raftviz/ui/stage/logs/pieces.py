@@ -117,6 +117,8 @@ class CommittedLook(msgspec.Struct, frozen=True, gc=False):
     is_disputed: bool = False
     """Whether several entries are committed at this index. ``rank`` numbers them from 0."""
     rank: int = 0
+    shorter: tuple[str, ...] = ()
+    """The shorter forms of a change of the members."""
 
 
 class BlockLook(msgspec.Struct, frozen=True, gc=False):

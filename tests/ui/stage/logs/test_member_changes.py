@@ -12,6 +12,7 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.logs.row_pieces import body_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.logs.words import cards_text
@@ -25,7 +26,7 @@ LED = f"elect S1 with S2 S3; request x=1 to S1; {COPY} S5"
 REMOVING = f"{LED}; members S1 S2 S3 S4"
 LEARNING = f"{REMOVING}; {COPY}; members S1 S2 S3 S4 S5"
 RETURNED = f"{LEARNING}; {COPY} S5; {COPY} S5"
-COMPACTED = f"{REMOVING}; {COPY}; snapshot S1; members S1 S2 S3"
+COMPACTED = f"{REMOVING}; {COPY}; compact S1; members S1 S2 S3"
 OVERWRITTEN = f"{REMOVING}; elect S2 with S3 S5; request x=2 to S2; copy S2 -> S1"
 
 
@@ -40,10 +41,14 @@ def first_row(moment):
     return [piece.look.text for piece in row if getattr(piece.look, "is_configuration", False)]
 
 
-def request_to_s2(moment):
+def sending(moves):
+    """Return the last moment at which a request brings entries to S2, and this request."""
+    end = after(f"{moves}; copy S1 -> S2")
+    earlier = (attrs.evolve(end, count=count) for count in reversed(range(end.count)))
     return next(
-        flight
-        for flight in reversed(moment.state.flights.values())
+        (moment, flight)
+        for moment in earlier
+        for flight in moment.state.flights.values()
         if flight.target == 2 and getattr(flight.message, "entries", ())
     )
 
@@ -60,6 +65,12 @@ def test_the_tiles_of_a_card_name_their_changes(moves, texts):
     assert first_row(after(moves)) == texts
 
 
+def test_the_committed_log_names_changes_that_all_servers_have_compacted():
+    snapshots = "; ".join(f"compact S{server}" for server in range(1, 6))
+    tiles = pieces(after(f"{RETURNED}; {COPY} S5; {snapshots}"), CommittedLook, WIDE)
+    assert [tile.look.text for tile in tiles[-3:]] == ["−S5", "learner S5", "+S5"]
+
+
 def test_a_struck_tile_names_its_change():
     tiles = pieces(after(OVERWRITTEN), TileLook, WIDE)
     assert [tile.look.text for tile in tiles if tile.look.is_struck] == ["−S5"]
@@ -72,13 +83,13 @@ def test_a_listener_hears_the_change():
 
 @pytest.mark.parametrize(("moves", "text"), [(LEARNING, "(+S5)"), (COMPACTED, "−S4")])
 def test_a_token_names_the_change(moves, text):
-    words = stage_words(after(moves), request_to_s2(after(moves)), has_terms=True)
+    words = stage_words(*sending(moves), has_terms=True)
     assert token_face("stack", 1, words, 12).tiles[-1].text == text
 
 
 def test_a_deciding_server_compares_a_request_with_its_own_log():
-    moment = after(COMPACTED)
-    secrecy = Secrecy().seen_from(Viewpoint(2, request_to_s2(moment).id))
+    moment, flight = sending(COMPACTED)
+    secrecy = Secrecy().seen_from(Viewpoint(2, flight.id))
     assert first_row(attrs.evolve(moment, secrecy=secrecy)) == ["−S4"]
 
 

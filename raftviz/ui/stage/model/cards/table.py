@@ -15,10 +15,12 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.member_changes import (
+    CommittedChanges,
     MemberChange,
     MemberChanges,
     changes_in_log,
     changes_in_request,
+    committed_changes,
 )
 from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
@@ -160,6 +162,7 @@ class LogsTable:
     """Whether the tiles are neutral only because a question is open."""
     counted_indexes: tuple[int, ...] = ()
     """The indexes that the tallies on the ring name."""
+    committed_changes: CommittedChanges = ()
 
     @property
     def last_index(self) -> int:
@@ -189,6 +192,7 @@ class LogsTable:
     def changes(self) -> frozenset[MemberChange]:
         """The changes of the members that tiles name. Their columns can be wider than others."""
         kept = [change for row in self.rows for change in row.body.changes]
+        kept += [change for _, change in self.committed_changes]
         return frozenset(kept).union(*[deletion.changes for deletion in self.focus.deletions])
 
     def place_of(self, server: int) -> int:
@@ -312,6 +316,7 @@ def logs_table(
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
+        committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=question_hides_commits(state),
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     )
