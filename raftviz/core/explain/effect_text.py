@@ -9,6 +9,7 @@ from raftviz.core.explain.receipts import ticket_holder
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
+from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.fault_reasons import DECIDED, PANIC
 from raftviz.core.sim.history import Moment, Record, hosts_at
@@ -209,7 +210,8 @@ class EffectText:
         assert request.after.operation is not None
         text = request.after.waiting or request.after.operation.command.text
         command, passenger = quoted_command(text), for_display(passenger_of(text))
-        whose = "" if request.part in self._moment.naming.clients else f" for {passenger}"
+        is_own = is_named_after(self._moment.naming.name(request.part), passenger)
+        whose = "" if is_own else f" for {passenger}"
         if isinstance(client, Client) and client.operation is not None:
             again = " again," if effect.kind is MilestoneKind.RETRY else ""
             template = "{me} sent {command}" + again + " to {server}."

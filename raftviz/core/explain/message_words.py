@@ -275,7 +275,7 @@ def _plain_refusal(message: raft.Message) -> MessageWords:
 
 def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     plain, term = _plain_refusal(flight.message), getattr(flight.message, "term", 0)
-    by_term = MessageWords(f"no: I am in term {term}", f"t{term}", is_refusal_by_term=True)
+    by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
     for because in decision.because if decision else ():
         templates = (_DOUBTED_REFUSALS if because.wording else _REFUSALS).get(because.reason)

@@ -163,6 +163,8 @@ class Branch:
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
         self.passengers: Passengers | None = None
         """The cache of ``History.passengers_in``. Each action of a client clears it."""
+        self.client_rows: list[tuple[int, tuple[Address, ...]]] | None = None
+        """The cache of ``client_row``. Each action of a client clears it."""
         self.naming: tuple[list[Passengers], Naming] | None = None
         """The cache of ``History.naming_in``, with the passengers from which it follows."""
         self.skips: dict[int, list[tuple[int, tuple[int, ...]]]] = {}
@@ -244,7 +246,7 @@ class Branch:
     def _note_act(self, record: Record, local: int) -> None:
         self._acts.append(local)
         if record.part < 0:
-            self.passengers = None
+            self.passengers = self.client_rows = None
         elif record.creates_server:
             self.creations[record.part] = self.fork + local
 
@@ -549,8 +551,11 @@ class History:
     def passengers_in(self, branch: Branch) -> Passengers:
         """Return for whom the clients of a branch book."""
         if branch.passengers is None:
-            parts = [record.after for record in branch.acts(0, len(branch))]
-            clients = (part for part in reversed(parts) if isinstance(part, Client))
+            clients = (
+                (record.after, bool(getattr(record.event.act, "client", None)))
+                for record in reversed([*branch.acts(0, len(branch))])
+                if isinstance(record.after, Client) and isinstance(record.event, Acted)
+            )
             branch.passengers = passengers_of(self.start.clients.values(), clients)
         return branch.passengers
 

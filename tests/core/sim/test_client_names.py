@@ -6,6 +6,7 @@ import pytest
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.clients import Request, with_own_client
+from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.raft.addresses import Naming
 from tests.core.sim.whiteboards import board
 
@@ -22,6 +23,8 @@ def sale(*requests: str):
         (("book Ann", "book Ann", "get"), ["Ann"]),
         (("book Ann", "book Bob"), ["C1"]),
         (("book Ann", "book Ann from C2"), ["Ann", "Ann (2)"]),
+        (("book Ann", "book Bob from C2", "book Eve from C2"), ["Ann", "Bob"]),
+        (("book Ann from C1", "book Bob"), ["Ann"]),
         (("book S2", "book C1 from C2"), ["C1", "C2"]),
     ],
 )
@@ -29,6 +32,12 @@ def test_a_client_has_one_name_in_the_whole_branch(requests, names):
     end = sale(*requests)
     for count in range(end.count + 1):
         assert [*map(attrs.evolve(end, count=count).naming.name, end.state.clients)] == names
+
+
+def test_a_student_who_reuses_a_client_does_not_rename_it():
+    end = sale("book Ann", "book Bob")
+    end.history.client_plan = ClientPlan({-1: "Ann"}, reuses_clients=True)
+    assert end.naming.name(-1) == "Ann"
 
 
 def test_files_keep_the_number():

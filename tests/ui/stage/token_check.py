@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft import messages as raft
+from raftviz.ui.stage.ring.lanes import tokens_have_words
 from raftviz.ui.stage.ring.picture import ClusterPicture
 
 _REQUESTS = {
@@ -19,7 +20,7 @@ _REQUESTS = {
 
 def token_faults(ring: ClusterPicture, moment: Moment) -> list[str]:
     """Describe each token that does not say what its message contains."""
-    has_words = any(sign.face.text or _indexes(sign.face) for sign in ring.messages)
+    has_words = ring.plan.has_labels and tokens_have_words(ring.plan)
     return [
         f"{fault}: “{sign.face.words}” for {moment.state.flights[sign.id].message}"
         for sign in ring.messages
@@ -32,6 +33,8 @@ def _faults(face, flight, moment, has_words) -> Iterator[str]:
     if face.is_request != type(message).__name__.endswith("Request"):
         yield "fill"
     tag = _tag(flight, moment)
+    if not has_words:
+        tag = tag.replace("term ", "t")
     if face.tag != ("" if tag == face.text else tag):
         yield "tag"
     if face.is_routine:
@@ -73,7 +76,7 @@ def _tag(flight, moment) -> str:
     if not term or host is None or is_cut:
         return ""
     receiver = host.disk.durable if host.status is CRASHED else host.server
-    return f"t{term}" if term < receiver.current_term else ""
+    return f"term {term}" if term < receiver.current_term else ""
 
 
 def _request_of(flight, moment):
@@ -96,7 +99,7 @@ def _expected(message, request, moment) -> tuple[str, set[str] | None]:
     is_stale = getattr(request, "term", term) < term + isinstance(request, raft.PreVoteRequest)
 
     def refusal(word):
-        return "no", {f"t{term}" if is_stale else word}
+        return "no", {f"term {term}" if is_stale else word}
 
     match message:
         case raft.AppendEntriesRequest():

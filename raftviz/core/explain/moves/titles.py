@@ -12,6 +12,7 @@ from raftviz.core.session.moves import PlayedMove, rests
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.actions.targets import resolve
+from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, State
 from raftviz.core.sim.host import Host
@@ -73,7 +74,8 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
         server = naming.mention(resolve(before, move.target or "leader"))
         if passenger := passenger_of(move.command):
             who = naming.clients.get(-(move.client or 0)) or for_display(passenger)
-            return say("{who} books at {server}", who=who, server=server)
+            whose = "" if is_named_after(who, passenger) else f" for {for_display(passenger)}"
+            return say("{who} books{whose} at {server}", who=who, whose=whose, server=server)
         return say(
             "A <client> sends {text} to {server}", text=command_words(move.command), server=server
         )

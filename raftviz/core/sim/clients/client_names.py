@@ -1,4 +1,4 @@
-"""Name each client after its passenger, if it books for only one.
+"""Name each client after its passenger. A client that several passengers happen to share keeps its number.
 
 The names follow from all actions of all branches, also the later ones. So no name changes during playback, and
 two compared branches agree.
@@ -18,7 +18,7 @@ from raftviz.system.text_rules import for_display
 _STANDARD_NAME = re.compile(r"[cs]\d+", re.IGNORECASE)
 
 Passengers = Mapping[Address, str]
-"""The passenger of each client that books. A client with several passengers has an empty text."""
+"""The passenger of each client that books. A shared client has an empty text."""
 
 
 @attrs.frozen
@@ -41,28 +41,44 @@ def sole_passengers(bookings: Iterable[tuple[Address, str]]) -> Passengers:
     return found
 
 
-def passengers_of(start: Iterable[Client], after_actions: Iterable[Client]) -> Passengers:
-    """Return the passengers for the states of the clients at the start and after each action, oldest first."""
+def passengers_of(
+    start: Iterable[Client], after_actions: Iterable[tuple[Client, bool]]
+) -> Passengers:
+    """Return the passengers for the states of the clients at the start and after each action, oldest first.
+
+    Each action also says whether it has chosen its client. A client that was chosen for a booking belongs to
+    that passenger, even if it later books for others.
+    """
     bookings = [(client.id, "") for client in start if client.serial or client.every_us]
-    for client in after_actions:
+    owned = set()
+    for client, is_chosen in after_actions:
+        if client.id in owned:
+            continue
         command = client.waiting or (client.operation.command.text if client.operation else "")
         passenger = passenger_of(command)
         if client.every_us or _STANDARD_NAME.fullmatch(passenger):
             bookings.append((client.id, ""))
         elif passenger:
             bookings.append((client.id, passenger))
+            if is_chosen:
+                owned.add(client.id)
     return sole_passengers(bookings)
 
 
+def is_named_after(name: str, passenger: str) -> bool:
+    """Return whether the name of a client already says that it books for this passenger."""
+    return name == for_display(passenger) or name.startswith(f"{for_display(passenger)} (")
+
+
 def client_names(sources: Sequence[Passengers]) -> dict[Address, str]:
-    """Return the names in the branch whose passengers are the first of ``sources``.
+    """Return the names in the branch whose passengers are the first of ``sources``. The last are the planned ones.
 
     If a passenger uses a second client in this branch, its name is like “Ann (2)”.
     """
     bookings = (booking for source in sources for booking in source.items())
     names, uses = {}, Counter[str]()
     for address, passenger in sole_passengers(bookings).items():
-        if name := for_display(passenger):
+        if name := for_display(passenger or sources[-1].get(address, "")):
             uses[name] += 1
             is_second = uses[name] > 1 and address in sources[0]
             names[address] = f"{name} ({uses[name]})" if is_second else name

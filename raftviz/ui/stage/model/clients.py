@@ -16,6 +16,7 @@ from raftviz.core.explain.receipts import (
     ticket_holder,
 )
 from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import passenger_of
@@ -78,7 +79,8 @@ def _got(moment: Moment, client: Address, command: str, result: str) -> str:
     passenger = for_display(passenger_of(command))
     if not passenger:
         return receipt_words(command, result, moment.history.settings.options.blank.machine)
-    return for_display(result) + ("" if client in moment.naming.clients else f" for {passenger}")
+    is_own = is_named_after(moment.naming.name(client), passenger)
+    return for_display(result) + ("" if is_own else f" for {passenger}")
 
 
 def client_states(

@@ -6,6 +6,8 @@ from typing import Literal, NamedTuple
 
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
+from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.theme import Stripes
@@ -35,6 +37,8 @@ class RingOccupants(NamedTuple):
     bug_words: tuple[str, ...]
     labels: tuple[tuple[int, str], ...]
     outline: RingOutline | None
+    row: ClientRow
+    """The client at each place above the ring. Clients that have left fill the gaps."""
 
 
 class FaultyLink(NamedTuple):
@@ -77,7 +81,28 @@ def ring_occupants(state: StageState) -> RingOccupants:
         setting.bug_words,
         state.moment.staging.labels,
         outline if outline and (outline.badge or not setting.bug_words) else None,
+        _row(state),
     )
+
+
+def _row(state: StageState) -> ClientRow:
+    """Return the row of clients. A client that is shown again without acting takes a gap, or a further place."""
+    moment, every = state.moment, tuple([client.id for client in state.clients])
+    can_leave = moment.naming.clients and not moment.secrecy.details >= LEVELS[-1]
+    if len(every) <= FEW_CLIENTS or not can_leave:
+        return every
+    present = [client.id for client in state.clients if not client.has_left]
+    row = [*client_row(moment)]
+    gaps = [client for client in row if client not in present]
+    for client in [client for client in present if client not in row]:
+        if gaps:
+            row[row.index(gaps.pop(0))] = client
+        else:
+            row.append(client)
+    # After a crowd, the remaining clients get their width back, in the same order.
+    while len(gaps) > 1 and len(row) > FEW_CLIENTS + 1:
+        row.remove(gaps.pop())
+    return tuple(row)
 
 
 def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> RingState:
@@ -94,9 +119,15 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         setting.regrouping,
         tuple(_faulty_links(state)),
         state.tallies,
-        argument if argument and argument.holds_in(state.cluster) else None,
+        argument if argument and shows_groups(state, argument) else None,
         subject,
     )
+
+
+def shows_groups(state: StageState, argument: Argument) -> bool:
+    """Return whether the ring has the groups of an argument. Over a tear, an author must ask for them."""
+    has_room = not state.setting.ring_groups or "majorities" in state.details
+    return has_room and argument.holds_in(state.cluster)
 
 
 def _own_server(state: StageState) -> int:

@@ -52,6 +52,11 @@ class Tally(NamedTuple):
     entry_index: int = 0
 
     @property
+    def heading(self) -> str:
+        """What two rows count. Below the bare index of a change, they would look like its members."""
+        return f"copies of {self.label}" if self.entry_index else self.label
+
+    @property
     def words(self) -> str:
         """The tally for screen readers."""
         rows = []

@@ -1,22 +1,17 @@
-"""The button *Ask again* below a waiting client. Between close neighbors, it says only *Ask*."""
+"""The button *Ask again* inside a waiting client. In a narrow client, it says only *Ask*."""
 
-from collections.abc import Callable, Iterator
-from itertools import combinations
-from math import inf
+from collections.abc import Callable
 
 from PySide6.QtCore import QObject, QRect, Qt
 
 from raftviz.core.offers.clients import repetitions
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.stage.model.stuck_clients import stuck_clients
 from raftviz.ui.stage.offer_menu import offer_menu
 from raftviz.ui.stage.ring.display import RingDisplay
-
-_GAP, _SPACING = 7, 3
-_ROWS = 3
-"""If something is in the way, such as the name of a side, a button tries this number of rows."""
+from raftviz.ui.stage.ring.layout_types import small_font
 
 
 class AskButtons(QObject):
@@ -30,42 +25,27 @@ class AskButtons(QObject):
 
     def follow(self) -> None:
         """Show the buttons that belong to the current diagram."""
-        places = dict(self._places())
-        for client, button in self._buttons.items():
-            if client in places:
-                button.setGeometry(places[client])
-            button.setVisible(client in places)
+        canvas, stuck, shown = self._canvas, self._stuck(), set()
+        canvas.set_stuck(stuck)
+        for sign in canvas.picture.clients if stuck and canvas.picture else ():
+            if box := sign.button:
+                button, size = self._button(sign.client.id), round(small_font(sign.font))
+                style = f"QPushButton#move {{ font-size: {size}px; padding: 0; min-width: 0; }}"
+                if style != button.styleSheet():
+                    button.setStyleSheet(style)
+                button.setText("Ask again" if text_width("Ask again", size) <= box.w else "Ask")
+                button.setAccessibleName(f"Let {sign.client.name} ask again")
+                button.setGeometry(QRect(*map(round, box)))
+                shown.add(button)
+        for button in self._buttons.values():
+            button.setVisible(button in shown)
 
-    def _places(self) -> Iterator[tuple[Address, QRect]]:
-        """Yield the places that cover nothing. *Selection* also has the buttons without room."""
+    def _stuck(self) -> frozenset[Address]:
+        """Return the clients that the user can let ask again now."""
         canvas, moment = self._canvas, self._canvas.moment
         if moment is None or not (clients := stuck_clients(moment)):
-            return
-        if canvas.only_answers or not self._can_ask() or (picture := canvas.picture) is None:
-            return
-        taken = [token.box for token in picture.tokens]
-        signs = [
-            sign for sign in picture.clients if sign.client.asked and sign.client.id in clients
-        ]
-        pitch = min((abs(a.x - b.x) for a, b in combinations(signs, 2) if a.y == b.y), default=inf)
-        for sign in signs:
-            button = self._button(sign.client.id)
-            button.setText("Ask again")
-            if button.sizeHint().width() + _SPACING > pitch:
-                button.setText("Ask")
-            button.setAccessibleName(f"Let {sign.client.name} ask again")
-            size, (x, y) = button.sizeHint(), sign.box.at(0.5, 1)
-            for row in range(_ROWS):
-                box = Box(
-                    x - size.width() / 2,
-                    y + _GAP + row * (size.height() + _SPACING),
-                    size.width(),
-                    size.height(),
-                )
-                if picture.plan.is_free(box) and not any(map(box.touches, taken)):
-                    taken.append(box)
-                    yield sign.client.id, QRect(*map(round, box))
-                    break
+            return frozenset()
+        return frozenset(clients if self._can_ask() and not canvas.only_answers else ())
 
     def _button(self, client: Address) -> OptionButton:
         if client not in self._buttons:

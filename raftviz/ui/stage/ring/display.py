@@ -101,6 +101,10 @@ class RingDisplay(QWidget):
         """Show that the object under the mouse pointer can be touched."""
         self._mark(hovered=hovered)
 
+    def set_stuck(self, clients: frozenset[Address]) -> None:
+        """Leave room for a button in these clients."""
+        self._mark(stuck=clients)
+
     def set_dragged(self, dragged: Picked | None, x: float = 0.0, y: float = 0.0) -> None:
         """Show a server or a message at a point instead of at its place."""
         self._mark(dragged=dragged, pointer=(x, y))

@@ -26,6 +26,9 @@ from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
 from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small_font
 
+BUTTON_CORNER = 9.0
+"""The radius in pixels of the corners of a client that contains a button."""
+
 
 def tick(size: float, at: Point) -> Contour:
     """Return the contour of a check mark. It is 1.15 times as wide as ``size``."""
@@ -197,11 +200,28 @@ def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Dr
     status = next(fitting, "")
     # A status that fills the width needs tighter corners.
     corner = min(wide, high, 2.5 * (wide - typeface.width(status, size) / 2))
-    contour = rounded(Box.around(0, 0, wide, high), corner)
+    contour = rounded(Box.around(0, 0, wide, high), BUTTON_CORNER if sign.button else corner)
     yield Figure(contour, round_stroke(edge, theme.stroke), fill)
+    if sign.button:
+        yield from _client_line(sign, typeface, inks)
+        return
     if 2 * high < size or most < size:
         return
     y = 0.58 * size * bool(status)
     yield typeface.around(state.name, (0, -y), size, inks[0], bold=True, most=most + 4)
     if status:
         yield typeface.around(status, (0, y), size, inks[1])
+
+
+def _client_line(
+    sign: symbol_data.ClientSign, typeface: Typeface, inks: tuple[str, str]
+) -> Drawing:
+    """Write the name and the status of a client in one line, above its button."""
+    (wide, high), name, size = sign.half, sign.client.name, small_font(sign.font)
+    most, used = 2 * wide - 4, typeface.width(name, size, bold=True) + 0.3 * size
+    fitting = (text for text in sign.client.statuses if used + typeface.width(text, size) <= most)
+    x, y = 0.0, -high / 2
+    if status := next(fitting, ""):
+        x = -(typeface.width(status, size) + 0.3 * size) / 2
+        yield typeface.around(status, (used / 2, y), size, inks[1])
+    yield typeface.around(name, (x, y), size, inks[0], bold=True, most=most)

@@ -57,9 +57,6 @@ _TALLY = 2.2
 _PILL, _NARROWEST_PILL = 9.0, 3.0
 """The usual width of a client, and the width below which clients form two rows, in text sizes."""
 
-_FEW_CLIENTS = 3
-"""The number of places in the row of clients, unless more clients are present."""
-
 _OUTLINE_WIDTH, _OUTLINE_HEIGHT = 19, 22
 """With an outline, the text grows until the diagram has this width or this height, in text sizes."""
 
@@ -75,12 +72,12 @@ def layout(
     *,
     order: Order = (),
     badge: str = "",
-    departed: frozenset[Address] = frozenset(),
+    placed: tuple[Address, ...] = (),
 ) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
     A ``harmed`` client is wider than the others. A long ``badge`` gets several lines.
-    The ``departed`` clients leave their places to others.
+    If only some clients are ``placed``, they stand in this order.
     """
     side = min(size[0] / 1.15, size[1])
     least = _FONT * text_scale if text_scale > 1 else max(SMALLEST_FONT, min(_FONT, side / 29))
@@ -90,8 +87,7 @@ def layout(
         # The two lowest servers and their tallies leave no corner for the words of a side.
         room = room._replace(h=room.h - line_height(font))
     plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
-    present = _places_in_row(clients, departed)
-    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
+    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
     plan = attrs.evolve(plan, clients=pills)
     return with_sides(plan, groups, order or with_neighbors(servers, groups), row.y + row.h + 3)
 
@@ -174,20 +170,6 @@ def _badge_lines(text: str, width: float, font: float) -> int:
         if all(text_width(line, font) <= width for line in even_lines(text, count)):
             return count
     return 2
-
-
-def _places_in_row(clients: Sequence[Address], departed: frozenset[Address]) -> list[Address]:
-    """Return the client at each place of the row. The places are used in turn, so a client that leaves moves no other.
-
-    If its place is taken, a client gets the next free one. Departed clients fill the rest, and are not drawn.
-    """
-    present = len(clients) - len(departed)
-    count = min(len(clients), _FEW_CLIENTS if present <= _FEW_CLIENTS else present + present % 2)
-    places: dict[int, Address] = {}
-    for at, client in sorted(enumerate(clients), key=lambda pair: pair[1] in departed)[:count]:
-        wanted = (place % count for place in range(at, at + count))
-        places[next(place for place in wanted if place not in places)] = client
-    return [places[place] for place in range(count)]
 
 
 def _pills(

@@ -44,6 +44,8 @@ class Marks(msgspec.Struct, frozen=True, gc=False):
     pointer: tuple[float, float] = (0.0, 0.0)
     answers: tuple[tuple[selection.Picked, AnswerMark], ...] = ()
     """The objects that can answer a question, or have answered it."""
+    stuck: frozenset[int] = frozenset()
+    """The clients that leave room for the button *Ask again* while they wait."""
 
 
 NO_MARKS = Marks()

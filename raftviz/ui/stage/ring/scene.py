@@ -145,7 +145,12 @@ def _named_messages(ways: Sequence[Way], ring: RingState, marks: Marks) -> froze
 def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> ClusterPicture:
     """Return the diagram without the parts that move between two events."""
     actors = ring.subject.actors
-    clients = tuple([signs.client_sign(plan, client) for client in ring.clients])
+    clients = tuple(
+        [
+            signs.client_sign(plan, client, offers_retry=client.id in marks.stuck)
+            for client in ring.clients
+        ]
+    )
     links = [*signs.contact_signs(plan, clients), *signs.link_signs(plan, ring.links)]
     for link in {marks.selected, marks.hovered}:
         if isinstance(link, PickedLink) and {link.source, link.target} <= {

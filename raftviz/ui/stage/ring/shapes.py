@@ -91,6 +91,10 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
             box = Box.around(x, y, form.label_width / 2 + 2, form.font).moved(*form.label_at(at))
             draw = partial(glyphs.tally_label, row.label, form.font)
             yield _placed(box, ("tally label", row.label, form.font), draw)
+        if form.heading_width:
+            box = Box.around(x, y, form.heading_width / 2, form.font).moved(*form.heading_center)
+            draw = partial(glyphs.tally_label, sign.tally.heading, form.font)
+            yield _placed(box, ("tally heading", sign.tally.heading, form.font), draw)
 
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
@@ -172,6 +176,8 @@ def outline(
     corner = min(wide, high)
     if isinstance(sign, MessageSign):
         corner = message_glyphs.corner_of(sign.face)
+    elif isinstance(sign, symbol_data.ClientSign) and sign.button:
+        corner = glyphs.BUTTON_CORNER
     gap = 3.0 if isinstance(sign, ServerSign) else 4.0
     if kind == "pointed":
         gap, kind = 8.0, "subject"
@@ -200,7 +206,7 @@ def answer_mark(sign: Sign, mark: AnswerMark) -> Placed:
 
 def client(sign: symbol_data.ClientSign) -> Placed:
     """Return a client."""
-    key = sign.client, sign.half, sign.font
+    key = sign.client, sign.half, sign.font, sign.offers_retry
     return _placed(sign.box.grown(2, 2), key, partial(glyphs.client, sign), sign.client.words)
 
 

@@ -40,7 +40,6 @@ def layout_of(
         plan = outline_layout(size, *addresses, text_scale, groups, outline, order=order)
     else:
         harmed = tuple([client.id for client in clients if client.is_broken])
-        departed = frozenset([client.id for client in clients if client.has_left])
         badge = "".join(occupants.bug_words[:1])
         plan = layout(
             size,
@@ -50,7 +49,7 @@ def layout_of(
             harmed,
             order=order,
             badge=badge,
-            departed=departed,
+            placed=occupants.row,
         )
     return with_server_labels(plan, occupants.labels) if occupants.labels else plan
 
@@ -116,10 +115,12 @@ def glides(plan: RingLayout, before: RingLayout) -> Iterator[tuple[Offset, Offse
         yield (way.x2 - way.x1, way.y2 - way.y1), (aside * dy, -aside * dx)
 
 
-def client_sign(plan: RingLayout, client: ClientState) -> ClientSign:
+def client_sign(plan: RingLayout, client: ClientState, *, offers_retry: bool = False) -> ClientSign:
     """Return a client at its place."""
     box = plan.clients[client.id]
-    return ClientSign(client, *plan.center(client.id), (box.w / 2, box.h / 2), plan.font)
+    return ClientSign(
+        client, *plan.center(client.id), (box.w / 2, box.h / 2), plan.font, offers_retry
+    )
 
 
 def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:

@@ -18,7 +18,13 @@ from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.layout_types import BADGE_LINE, CROWNED_RADIUS, SideArea, even_lines
+from raftviz.ui.stage.ring.layout_types import (
+    BADGE_LINE,
+    CROWNED_RADIUS,
+    SideArea,
+    even_lines,
+    small_font,
+)
 
 
 class Sign:
@@ -123,7 +129,10 @@ class ServerSign(Sign):
 
 
 class TallyForm(NamedTuple):
-    """The measures of a tally. Its label is left of the slots, or above them if it ``is_stacked``."""
+    """The measures of a tally. Its label is left of the slots, or above them if it ``is_stacked``.
+
+    The two rows of joint consensus have a heading above them.
+    """
 
     font: float
     rows: int
@@ -131,6 +140,7 @@ class TallyForm(NamedTuple):
     label_width: float
     has_names: bool
     is_stacked: bool = False
+    heading_width: float = 0
 
     @property
     def pitch(self) -> float:
@@ -143,7 +153,9 @@ class TallyForm(NamedTuple):
         wide, high = self.slots * self.pitch + 6, self.rows * self.pitch + 6
         if self.is_stacked:
             return max(wide, self.label_width + 4), high + round(1.15 * self.font)
-        return wide + self.label_width, high
+        if self.heading_width:
+            high += round(1.3 * self.font)
+        return max(wide + self.label_width, self.heading_width), high
 
     def slot_at(self, row: int, slot: int) -> tuple[float, float]:
         """Return the center of a slot, relative to that of the tally."""
@@ -153,10 +165,14 @@ class TallyForm(NamedTuple):
 
     def label_at(self, row: int) -> tuple[float, float]:
         """Return the center of a label, relative to that of the tally."""
-        wide, high = self.size
         if self.is_stacked:
-            return 0, 0.75 * self.font - high / 2
-        return (self.label_width - wide) / 2 + 4, self.slot_at(row, 0)[1]
+            return self.heading_center
+        return 1 - self.slots * self.pitch / 2, self.slot_at(row, 0)[1]
+
+    @property
+    def heading_center(self) -> tuple[float, float]:
+        """The center of the words above the slots, relative to that of the tally."""
+        return 0, 0.75 * self.font - self.size[1] / 2
 
 
 class TallySign(NamedTuple):
@@ -177,6 +193,17 @@ class ClientSign(Sign):
     y: float
     half: tuple[float, float]
     font: float
+    offers_retry: bool = False
+
+    @property
+    def button(self) -> Box | None:
+        """The place of *Ask again*, which is the second line. A crowded row has no room for it."""
+        (wide, high), size = self.half, small_font(self.font)
+        if not (self.offers_retry and self.client.asked) or min(wide, high) < 1.25 * size:
+            return None
+        return Box.around(
+            self.x, self.y + high / 2 - 1.5, min(wide - 3, 3.2 * size), high / 2 - 0.5
+        )
 
     @property
     def picked(self) -> selection.PickedClient:

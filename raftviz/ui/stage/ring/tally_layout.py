@@ -66,6 +66,11 @@ def _forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
     # With one width for the usual labels, the tally of a winner keeps its place for its first entry.
     label = max(text_width(text, font) for text in (rows[-1].label, "votes")) + 0.6 * font
     form = TallyForm(font, len(rows), slots, round(label), has_names=True)
+    if len(rows) > 1:
+        form = form._replace(
+            label_width=round(text_width(rows[-1].label, font) + 0.6 * font),
+            heading_width=round(text_width(tally.heading, font) + font),
+        )
     if plan.has_labels and len(plan.servers) <= MOST_NAMED:
         are_short = all(text_width(name, font) < form.pitch for row in rows for name in row.names)
         # Without empty slots, dots would tell too little.
@@ -73,7 +78,9 @@ def _forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
         if are_short and (has_room or tally.hides_need):
             yield form
         yield form._replace(has_names=False)
-    yield form._replace(has_names=False, label_width=0)
+        if form.heading_width:
+            yield form._replace(has_names=False, heading_width=0)
+    yield form._replace(has_names=False, label_width=0, heading_width=0)
 
 
 @lru_cache(maxsize=16)

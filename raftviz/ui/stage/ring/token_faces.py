@@ -129,8 +129,10 @@ def message_look(
         face = token_face(shape, term, plain, size, is_small=True)
         return MessageLook(*link, shape, lane, with_badges(face, is_held=is_held), is_cut)
     face = token_face(shape, term, words, font, is_small=not tokens_have_words(plan))
+    # Beside an index, “t4” would be the term of that entry. Small tokens have no index.
+    term_words = f"term {term}" if tokens_have_words(plan) else f"t{term}"
     # A message on a cut lane never arrives, so its term decides nothing.
-    tag = short_terms(f"t{term}") if has_tag and not is_cut else ""
+    tag = short_terms(term_words) if has_tag and not is_cut else ""
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)

@@ -38,7 +38,8 @@ role:candidate | Candidate | A server that asks for votes. Its disc is pale, and
     Its card says the role.
 tally | Tally | A server waits for a majority: for votes, for copies of an entry such as #7, or to know that
     it is still the leader. The tally has one slot for each server that is needed, and a slot fills when the
-    response arrives. Joint consensus has the rows “old” and “new”. A question hides the empty slots.
+    response arrives. In joint consensus, one row counts among the old members, and one among the new.
+    A question hides the empty slots.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
     an election. The other servers have not voted yet.
@@ -67,7 +68,7 @@ lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
 shape:refused, shape:pre_refused | Vote rejected | A server does not give its vote or pre-vote.
-    “✗ t3” means that the server is already in term 3.
+    “✗ term 3” means that the server is already in term 3.
 shape:stack | AppendEntries request | The leader sends log entries. Each tile shows their indexes, in the
     color of their term.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
@@ -75,7 +76,7 @@ shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the
-    request, for example because the logs differ. “✗ t3” means that the follower is already in term 3.
+    request, for example because the logs differ. “✗ term 3” means that the follower is already in term 3.
 shape:pre_vote | PreVote request | A server asks whether it would get a vote.
 shape:pre_granted | Pre-vote granted | The server would get the vote.
 shape:crown | TimeoutNow request | The leader tells another server to start an election immediately,

@@ -12,7 +12,13 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.ui.stage.model.motion import Start
-from raftviz.ui.stage.model.ring import RingState, ring_occupants, ring_state, shown_clients
+from raftviz.ui.stage.model.ring import (
+    RingState,
+    ring_occupants,
+    ring_state,
+    shown_clients,
+    shows_groups,
+)
 from raftviz.ui.stage.model.servers import ServerState, timer_of
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes, signs
@@ -77,7 +83,9 @@ class DiagramTracks:
             if cluster.hosts is not self._hosts:
                 self._note_timers(count, state)
             # False says that the groups of an earlier event are outdated.
-            kept = self._argument if self._argument and self._argument.holds_in(cluster) else None
+            kept = (
+                self._argument if self._argument and shows_groups(state, self._argument) else None
+            )
             self._argument = subject.argument or kept
             self._layers["groups"].note(count, bool(self._argument) and self.groups(subject, state))
             planned.append((count, self._plan, state, subject))
@@ -85,7 +93,7 @@ class DiagramTracks:
 
     def groups(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol of the two groups with which a sentence argues, or None."""
-        if subject.argument is None:
+        if subject.argument is None or not shows_groups(state, subject.argument):
             return None
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         self.kinds.add("groups")

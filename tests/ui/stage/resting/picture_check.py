@@ -141,6 +141,8 @@ def _named_actors(seen):
         is_drawn, is_marked = seen.ring.sign(picked), picked in seen.ring.subjects
         # Two majorities mark their servers by areas, and outline only the server in both.
         is_marked |= seen.ring.groups is not None
+        # Over a tear, the areas are left out.
+        is_marked |= bool(seen.ring.sides and seen.point.subject.argument)
         would_hint = secrecy.shows_only_facts or actor in secrecy.unmarked_servers
         if not is_drawn:
             yield "not visible", str(picked)

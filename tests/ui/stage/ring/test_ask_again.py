@@ -1,6 +1,7 @@
 """A waiting client has the button *Ask again*, on the ring and in *Selection*."""
 
 import pytest
+from PySide6.QtCore import QRectF
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from raftviz.core.scenario.action_grammar import act_from_text
@@ -72,6 +73,11 @@ def test_with_the_clock_a_waiting_client_keeps_its_button(person):
 def test_a_client_that_retries_by_itself_has_no_button(person):
     play(person, "whiteboard off", "wake C1")
     assert not ring_buttons(person)
+
+
+def test_the_button_stands_inside_its_client(person):
+    (button,), (client,) = ring_buttons(person), person.window.canvas.picture.clients
+    assert QRectF(*client.box).contains(QRectF(button.geometry()))
 
 
 def test_the_buttons_of_close_neighbors_stand_in_one_row(person):

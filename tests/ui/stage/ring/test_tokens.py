@@ -94,7 +94,7 @@ def tokens_during(text, size=STAGE):
     ("scenario", "words"),
     [
         ("\ntimeout S1\ntimeout S2", {"vote?", "✓ yes", "✗ no"}),
-        ("\nserver S2 term=5\ntimeout S1", {"vote? (t1)", "✗ t5"}),
+        ("\nserver S2 term=5\ntimeout S1", {"vote? (term 1)", "✗ term 5"}),
         ("\nserver S1 term=1 log=1,1\ntimeout S1", {"✗ rejects", "#1 #2 #3", "✓ #3"}),
         (f"\n{LEADER}request x=5 to S2", {"x=5", "✗ ask S1", "ok"}),
         (f'reads=index\n{LEADER}request "get x" to S1', {"leader?", "✓ leader", "x is not set"}),
@@ -160,7 +160,7 @@ def test_no_message_names_a_hidden_term(secrecy):
         text for moment in moments for text in words_of(picture(moment, subject=subject_of(moment)))
     ]
     assert "✗ no" in words
-    assert not any("t1" in text or "t5" in text for text in words)
+    assert not any(term in text for text in words for term in ("t1", "t5", "term"))
 
 
 def test_a_request_to_another_side_has_words_and_stays_off_that_side():

@@ -43,7 +43,7 @@ SHOWN = {
         "is_broken": {"broken"},
     },
     ServerSign: {"timer": {"timer:election"}, "crown": {"role:leader"}},
-    ClientSign: {"client": {"client", "client:waiting"}},
+    ClientSign: {"client": {"client", "client:waiting"}, "offers_retry": {"client:waiting"}},
     MessageFace: {
         "is_request": {f"shape:{shape}" for shape in SHAPES},
         "color": {"term"},
