@@ -21,6 +21,8 @@ from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.model.cards.notes import wordings
+from raftviz.ui.stage.ring.glyphs import rules_mark
+from raftviz.ui.stage.ring.symbol_data import RulesMark
 
 _POINTERS = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),
@@ -43,6 +45,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
         case pieces.AnswerLook(mark):
             inner = box.grown(-BADGE, -BADGE)
             yield from answer_ring(inner, mark, theme, corner_of(inner))
+        case pieces.BadgeLook(words, size):
+            yield from rules_mark(RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5))
         case pieces.HeadLook():
             yield from cards.draw_head(look, box, theme, typeface)
         case pieces.NoteLook():

@@ -143,6 +143,13 @@ class PointerLook(msgspec.Struct, frozen=True, gc=False):
     name: str
 
 
+class BadgeLook(msgspec.Struct, frozen=True, gc=False):
+    """The badge of the enabled bugs, in a picture without a ring."""
+
+    words: str
+    size: float
+
+
 class AnswerLook(msgspec.Struct, frozen=True, gc=False):
     """The ring around an object that can answer a question. Its box has a margin for the sign on the ring."""
 
@@ -175,6 +182,7 @@ Look = (
     | BlockLook
     | PointerLook
     | AnswerLook
+    | BadgeLook
     | CapsuleLook
 )
 

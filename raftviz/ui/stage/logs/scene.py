@@ -16,6 +16,7 @@ from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.marks import subject_marks
 from raftviz.ui.stage.logs.pieces import (
+    BadgeLook,
     CardLook,
     HeadLook,
     HeartbeatLook,
@@ -29,6 +30,7 @@ from raftviz.ui.stage.logs.pieces import (
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.ring.signs import rules_mark
 
 _KNOWN = TileLook(0, has_term=False, commit="known")
 _OPEN = TileLook(0, has_term=False, commit="open")
@@ -96,7 +98,8 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
     room = grid.room
     symbols = key_symbols(table, has_ring=room.has_ring, of_cards=room.has_key_of_cards)
-    key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults
+    badge = None if room.has_ring else bug_badge(table, grid)
+    key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
 
 
@@ -139,7 +142,15 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
 
 
-def _key(grid: LogGrid, groups: _KeyGroups, faults: str) -> Iterator[Piece]:
+def bug_badge(table: LogsTable, grid: LogGrid) -> Piece | None:
+    """Return the badge below the cards. Without it, the commits of a bug would seem to be those of Raft."""
+    line, size = grid.footer, grid.shape.small
+    free = min(grid.right - line.x, line.w - text_width(table.faults, size, bold=True) - size)
+    mark = rules_mark(line._replace(w=max(free, line.w / 2)), size, table.bug_words)
+    return Piece(BadgeLook(mark.words, mark.size), mark.box) if mark else None
+
+
+def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) -> Iterator[Piece]:
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
     if grid.room.needs:  # The key of a slide is smaller than its cards, so that it is complete.
@@ -148,6 +159,10 @@ def _key(grid: LogGrid, groups: _KeyGroups, faults: str) -> Iterator[Piece]:
     left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
     if link := grid.room.mishaps_link:
         left += text_width(link, size, bold=True)
+    if badge:
+        yield badge
+        left = line.x + badge.box.w + size
+        line = line._replace(x=left, w=line.x + line.w - left)
     if faults and not grid.room.has_ring:
         wide = min(text_width(faults, size, bold=True), line.w)
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))

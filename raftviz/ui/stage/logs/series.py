@@ -15,7 +15,7 @@ from raftviz.ui.stage.logs.layout import grid_for, still_rooms
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
-from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.scene import bug_badge, logs_pieces
 from raftviz.ui.stage.model.cards.table import LogsTable, extent_of
 
 _MARGIN = 3
@@ -73,10 +73,13 @@ class LogsSeries:
             top=old.top + down,
             bottom=old.bottom + down,
         )
-        for piece in logs_pieces(table, replace(grid, places=places)):
+        grid = replace(grid, places=places)
+        for piece in logs_pieces(table, grid):
             is_heading = isinstance(piece.look, TextLook) and piece.box.y < places.top
             if piece.box.y < places.bottom and (self._has_entries or not is_heading):
                 pieces.append(piece)
+        if badge := bug_badge(attrs.evolve(table, faults=""), grid):
+            pieces.append(badge)
         return pieces
 
     def paint(self, painter: QPainter, area: QRectF, at: int) -> None:

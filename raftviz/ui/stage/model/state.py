@@ -155,8 +155,8 @@ def quieted(state: StageState) -> StageState:
 
 
 def without_bug_badge(state: StageState) -> StageState:
-    """Return a state that does not say that bugs are enabled."""
-    if not state.setting.bug_words:
+    """Return a state that does not say that bugs are enabled, unless an author asks for the badge."""
+    if not state.setting.bug_words or "bugs" in state.moment.secrecy.given:
         return state
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
 

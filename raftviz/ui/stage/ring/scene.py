@@ -179,7 +179,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
         clients,
         signs.side_signs(plan, ring),
         tuple(links),
-        signs.rules_mark(plan, ring.occupants.bug_words),
+        signs.rules_mark(plan.footer, plan.font, ring.occupants.bug_words),
         groups_sign(plan, ring.majorities, tallies) if ring.majorities else None,
         tallies=tallies,
         subjects=tuple(dict.fromkeys(subjects)),

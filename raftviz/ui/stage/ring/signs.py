@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from raftviz.core.sim.host import Status
-from raftviz.ui.base.theme.geometry import LineSegment, text_width
+from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Stripes, first_with_color
 from raftviz.ui.stage.model.clients import ClientState
@@ -144,11 +144,14 @@ def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[L
             yield LinkSign(client, server, lane_of(plan, client, server), "contact", plan.token)
 
 
-def rules_mark(plan: RingLayout, texts: tuple[str, ...]) -> RulesMark | None:
+def rules_mark(room: Box, size: float, texts: tuple[str, ...]) -> RulesMark | None:
     """Return the badge for the enabled bugs, with the first text that fits. Without a text, return None."""
     for words in texts:
-        lines = RulesMark(words, plan.footer, plan.font).lines
-        wide = max(text_width(line, plan.font) for line in lines) + 2.9 * plan.font
-        if wide <= plan.footer.w or words is texts[-1]:
-            return RulesMark(words, plan.footer._replace(w=wide), plan.font)
+        lines = RulesMark(words, room, size).lines
+        wide = max(text_width(line, size) for line in lines) + 2.9 * size
+        if wide <= room.w:
+            return RulesMark(words, room._replace(w=wide), size)
+        if words is texts[-1]:
+            scale = room.w / wide
+            return RulesMark(words, room._replace(h=scale * room.h), scale * size)
     return None

@@ -30,6 +30,7 @@ def figure_table(state: StageState, labels: Sequence[str] = ()) -> LogsTable:
         has_commits=table.has_commits,
         has_roles=table.has_roles,
         faults=table.faults,
+        bug_words=table.bug_words,
     )
 
 

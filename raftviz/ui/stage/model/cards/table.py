@@ -155,7 +155,9 @@ class LogsTable:
     selected_check: ConsistencyCheck | None = None
     """The entries that the receiver of the selected request will compare."""
     faults: str = ""
-    """The partition, the cut links and the enabled bugs in one line, for a picture without a ring."""
+    """The partition and the cut links in one line, for a picture without a ring."""
+    bug_words: tuple[str, ...] = ()
+    """The texts for the badge of the enabled bugs, for a picture without a ring."""
     has_facts: bool = False
     """Whether this run, this step or the selection uses the first line below the logs."""
     hides_commits: bool = False
@@ -315,6 +317,7 @@ def logs_table(
         receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
+        bug_words=state.setting.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
         committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=question_hides_commits(state),
@@ -511,4 +514,3 @@ def _faults(state: StageState) -> Iterator[str]:
         yield "Partition: " + " | ".join(" ".join(map(name, group)) for group in setting.groups)
     if cuts := sorted(setting.network.cuts):
         yield "Cut: " + ", ".join(f"{name(source)} → {name(target)}" for source, target in cuts)
-    yield from setting.bug_words[:1]

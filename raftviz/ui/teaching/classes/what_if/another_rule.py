@@ -36,8 +36,8 @@ _LEAST_MOVES = 7
 _ELECTED_US = ms(500)
 """By this time, the cluster with a safe rule has its first leader."""
 
-_SECRECY = Secrecy(details=USUAL_DETAILS - {"bugs"}, withheld=frozenset({"indexes"}))
-"""A story needs terms and commits, even if the slide hides them. Its title names the changed rule."""
+_SECRECY = Secrecy(details=USUAL_DETAILS, withheld=frozenset({"indexes"}))
+"""A story needs terms and commits, even if the slide hides them."""
 
 
 def another_rule(_: AppContext, show: SlideShow) -> WhatIfOffer:
