@@ -63,6 +63,15 @@
       if (right === this.width && !left) this.named = [];
     }
 
+    /** Paint only between two x coordinates, until `context.restore` is called. */
+    clip(left, right) {
+      const { context, scale } = this;
+      context.save();
+      context.beginPath();
+      context.rect(left * scale, 0, (right - left) * scale, this.canvas.height);
+      context.clip();
+    }
+
     sprite(symbol) {
       const [x, y, width, height, , light, dark, numbers] = data.symbols[symbol];
       const [left, top] = [Math.floor(x * this.scale), Math.floor(y * this.scale)];
@@ -371,21 +380,24 @@
 
     /** Show each entry in a column of the same width. */
     showScrolledLogs(places) {
-      const [board, { rows, grid, right, snapshot }] = [this.boards.logs, this.logs];
+      const [board, { rows, grid, right, snapshot, band, committed: committedTiles }] = [this.boards.logs, this.logs];
       const [[left, column, font], { context, scale }] = [grid, board];
       const x = (index) => left + (index - 1 - this.scroll) * column;
       const indexes = Array.from({ length: Math.ceil((right - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
-      context.save();
-      context.beginPath();
-      context.rect((left - 1) * scale, 0, (right - left + 1) * scale, context.canvas.height);
-      context.clip();
+      const [symbol, bandX, bandY, lastCommitted = 0] = valueAt(band, this.count) ?? [];
+      const tilesAt = (index) => (index <= lastCommitted && valueAt(committedTiles[index], this.count)) || [];
+      board.clip(0, clamp(x(lastCommitted + 1) + 1, left, right));
+      board.put(symbol, bandX, bandY);
+      context.restore();
+      board.clip(left - 1, right);
+      for (const index of indexes) for (const [tile, dx, dy] of tilesAt(index)) board.put(tile, x(index) + dx, bandY + dy);
       for (const [server, y] of places) {
         const [compacted, committed] = valueAt(rows[server].ends, this.count);
         const tile = (index) => valueAt(rows[server].cells[index], this.count)?.[+(index <= committed)];
         for (const index of indexes) board.put(index > compacted ? tile(index) : snapshot, x(index) + 2, y, `${rows[server].name}, entry ${index}: `);
       }
       Object.assign(context, { font: `${font * scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
-      for (const index of indexes) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
+      for (const index of indexes) if (!tilesAt(index).length) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
       context.restore();
     }
 

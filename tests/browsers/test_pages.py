@@ -260,6 +260,7 @@ def test_the_logs_scroll_back_to_their_first_entries(browser, tmp_path):
     assert "entry 1:" not in browser.text(".unseen li")
     browser.find(".logs canvas").send_keys(Keys.LEFT * 20)
     assert "entry 1:" in browser.text(".unseen li")
+    assert "#1 no-op, committed by a leader" in browser.text(".unseen li")
 
 
 def test_a_chapter_goes_to_its_bookmark(browser, eventful):

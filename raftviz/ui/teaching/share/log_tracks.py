@@ -15,18 +15,24 @@ from raftviz.core.explain.field_text import entry_words
 from raftviz.core.explain.member_changes import MemberChange, change_at
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.raft.log import Entry, Log
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.layout import StageLayout
+from raftviz.ui.stage.logs.columns import Column
 from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_basis, grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import (
+    BAND_LABEL,
     SUBJECT,
+    BandLook,
     BlockLook,
+    CommittedLook,
     FactsLook,
     HeadLook,
     Look,
@@ -81,6 +87,8 @@ class LogTracks:
         self._cells: dict[int, dict[int, Track]] = {
             server: defaultdict(Track) for server in servers
         }
+        self._committed = NOTHING_COMMITTED
+        self._committed_cells: dict[int, Track] = defaultdict(Track)
         self._row_list = lru_cache(maxsize=16)(self._list)
         self._spot = lru_cache(maxsize=256)(self._new_spot)
         self._shown = lru_cache(maxsize=64)(self._shown_symbol)
@@ -102,7 +110,8 @@ class LogTracks:
             ),
             "lists": self._lists.rows,
             "around": [*self._around.values()],
-            **{name: tracks[name] for name in ("places", "views", "whiteboard")},
+            **{name: tracks[name] for name in ("places", "views", "whiteboard", "band")},
+            "committed": self._committed_cells,
             "rows": {
                 server: {
                     "name": naming.name(server),
@@ -141,15 +150,36 @@ class LogTracks:
 
     def _note_table(self, count: int, table: LogsTable, grid: LogGrid, scene: LogsScene) -> None:
         before, self._table, tracks = self._table, table, self._tracks
-        for at, part in enumerate(scene.around):
-            if self._changes(at, part):
-                self._around[at].note(count, self._list(part))
         if before is None:
             self._first = max(1, table.last_index - EARLIER_ENTRIES)
+        for at, part in enumerate(scene.around):
+            if self._changes(at, part):
+                pieces = [*part.arrange(*part.arguments)]
+                self._around[at].note(count, self._lists.number(tuple(map(self._spot, pieces))))
+                if pieces and type(pieces[0].look) is BandLook:
+                    self._note_committed(count, table, grid, pieces[0])
+        if not table.committed.last_index:
+            tracks["band"].note(count, None)
         if grid != self._grid:
             self._grid = grid
             tracks["views"].note(count, self._view(grid))
         self._note_rows(count, scene, table)
+
+    def _note_committed(self, count: int, table: LogsTable, grid: LogGrid, band: Piece) -> None:
+        """Note the band and the new tiles of the committed log, as they look while the reader scrolls."""
+        old, new, (x, y, _, high) = self._committed, table.committed, band.box
+        symbol = self._symbol(band.look, grid.right - x, high)
+        self._tracks["band"].note(count, (symbol, x, y, new.last_index))
+        if new == old:
+            return
+        self._committed, wide = new, _COLUMN * grid.shape.small
+        first = max(self._first, min([old.last_known + 1, *new.conflicts]))
+        for index in range(first, new.last_known + 1):
+            if index > old.last_known or new.entries_at(index) != old.entries_at(index):
+                shape = replace(grid.shape, columns=(Column(index, index, 0, wide, is_fold=False),))
+                tiles = committed_tiles(table, replace(grid, shape=shape)).items()
+                spots = [self._spot(Piece(look, box.moved(0, -y))) for look, box in tiles]
+                self._committed_cells[index].note(count, spots)
 
     def _note_rows(self, count: int, scene: LogsScene, table: LogsTable) -> None:
         tracks, places = self._tracks, []
@@ -240,6 +270,8 @@ class LogTracks:
         about = ""
         if entry and type(look) is TileLook:
             about = self._about(entry, _COMMIT_WORDS[look.commit])
+        elif type(look) is CommittedLook:
+            about = f"#{look.index} {look.text}, {' '.join(BAND_LABEL)}"
         elif type(look) is HeadLook:
             about = ", ".join(filter(None, (look.head.name, look.head.role, look.head.stored)))
         elif type(look) is NoteLook:
@@ -278,6 +310,8 @@ def _drawing_basis(look: Look) -> Hashable:
     """Return what a drawing depends on. Tiles of one color share it, and so do notes that differ in indexes."""
     if type(look) is TileLook:
         return replace(look, term=first_with_color(look.term)), str(look.term)
+    if type(look) is CommittedLook:
+        return replace(look, index=0, term=first_with_color(look.term)), str(look.index)
     if type(look) is NoteLook and not look.facts:
         whole, *shorter = wordings(look.note.lines)
         texts = " ".join(map(" ".join, (whole, *shorter)))
