@@ -59,9 +59,16 @@ class AnimationPicture(QWidget):
         self._why.show_point(point)
         self._why.show_time(moment)
 
-    def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:
-        """Return the pixels of a frame. The arguments are those of ``show_moment``."""
-        self._stage.set_playing(playing=True)
+    def paint(
+        self,
+        moment: Moment,
+        explained: Moment,
+        violations: list[Violation],
+        *,
+        is_last: bool = False,
+    ) -> Pixels:
+        """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
+        self._stage.set_playing(playing=not is_last)
         self.show_moment(moment, event_point(explained, violations), violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
         self.render(image, QPoint())
@@ -134,6 +141,7 @@ class AnimationExport:
                 session.restore_cursor(Cursor(branch, branch.count_at(time_us), time_us))
                 held_event.follow(session, number * FRAME_MS / 1_000)
                 explained = held_event.moment(session)
-                yield picture.paint(session.moment, explained, session.violations)
+                is_last = number == len(self._times)
+                yield picture.paint(session.moment, explained, session.violations, is_last=is_last)
         finally:
             picture.deleteLater()
