@@ -61,6 +61,17 @@ class PickedEntry:
 
 
 @attrs.frozen
+class PickedCommit:
+    """A selected entry of the committed log. If a bug commits several at one index, ``rank`` numbers them."""
+
+    index: int
+    term: int
+    rank: int = 0
+
+    __hash__ = _stable_hash
+
+
+@attrs.frozen
 class PickedMachine:
     """The selected state machine of a server."""
 
@@ -117,6 +128,7 @@ Picked = (
     | PickedClient
     | PickedLink
     | PickedEntry
+    | PickedCommit
     | PickedMachine
     | PickedVote
 )

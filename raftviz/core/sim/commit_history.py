@@ -17,6 +17,7 @@ import attrs
 
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog, committed_log
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader
 
@@ -95,7 +96,8 @@ class CommitHistory:
         self._highest = max(self._highest, index)
         for commits in self.logs:
             last = commits[-1].index
-            if _is_same(commits, log, min(index, last)):
+            shared = min(index, last)
+            if _is_same(commits, log, shared) and not _has_other_command(commits, host, shared):
                 if index > last:
                     commits.append(_Commit(event, index, log))
                 return
@@ -174,6 +176,15 @@ class Committed:
                 return commits[at].event
         return None
 
+    def event_of_entry(self, entry: Entry) -> int | None:
+        """Return the first event that has committed exactly this entry, and no rival of the same term."""
+        events, index = [], entry.index
+        for commits, known in self.logs:
+            at = bisect_left(commits, index, hi=known, key=_index)
+            if at < known and entry in commits[at].log.slice_with_compacted(index, index):
+                events.append(commits[at].event)
+        return min(events, default=None)
+
     def first_entry_at(self, index: int) -> Entry | None:
         """Return the entry that was committed first at an index, or None if no such entry is known."""
         first = None
@@ -218,3 +229,13 @@ def _is_same(commits: _Commits, log: Log, index: int) -> bool:
     committed = commits[bisect_left(commits, index, key=_index)].log
     terms = committed.term_at(index), log.term_at(index)
     return None in terms or terms[0] == terms[1]
+
+
+def _has_other_command(commits: _Commits, host: Host, index: int) -> bool:
+    """Return whether a server's entry differs from the committed one. With a bug, equal terms prove nothing."""
+    committed = commits[bisect_left(commits, index, key=_index)].log
+    first = committed.slice_with_compacted(index, index)
+    second = host.server.log.slice_with_compacted(index, index)
+    if first == second or not (first and second) or host.unknown:
+        return False
+    return UNKNOWN_COMMAND not in (first[0].command, second[0].command)

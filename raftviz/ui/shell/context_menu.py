@@ -25,6 +25,7 @@ _MORE: dict[type, tuple[str, ...]] = {
     ),
     selection.PickedClient: ("type-request", *_BRANCH),
     selection.PickedEntry: ("open-branch", "bookmark"),
+    selection.PickedCommit: ("open-branch", "bookmark"),
     selection.PickedVote: ("open-branch", "bookmark"),
 }
 

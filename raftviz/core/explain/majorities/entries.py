@@ -11,20 +11,21 @@ from raftviz.core.explain.majorities.argument import (
     premises_of,
 )
 from raftviz.core.explain.majorities.elections import holders_group
-from raftviz.core.session.selection import PickedEntry
+from raftviz.core.session.selection import PickedCommit, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.raft.quorum import majority
 from raftviz.raft.sentences import say
 
 
-def safety_argument(moment: Moment, picked: PickedEntry) -> Argument | None:
+def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Argument | None:
     """Return why no server without an entry can ever win, or None if two majorities do not prove this."""
     if not may_argue(moment) or (found := guard_at(moment, picked.index, picked.term)) is None:
         return None
     (index, keepers), name = found, moment.naming.mention
     logs = {server: shown_log(host) for server, host in moment.state.hosts.items()}
-    witness = picked.server if picked.server in keepers else min(keepers)
+    holder = server_of(picked) or 0
+    witness = holder if holder in keepers else min(keepers)
     entries = [logs[witness].slice_with_compacted(at, at) for at in (picked.index, index)]
     if not all(entries):
         return None

@@ -4,9 +4,11 @@ from collections.abc import Callable
 
 import attrs
 
+from raftviz.core.explain.committed_entries import commit_event
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
+    PickedCommit,
     PickedEntry,
     PickedEvent,
     PickedField,
@@ -31,6 +33,8 @@ def subject_at(moment: Moment, selected: Picked | PickedEvent | None) -> Subject
     match selected:
         case PickedMessage() | PickedEntry() | PickedVote() | PickedEvent():
             return selected
+        case PickedCommit() if (event := commit_event(moment, selected)) is not None:
+            return PickedEvent(event)
         case PickedMachine(server=server) if server in moment.state.hosts:
             return PickedField(server, "last_applied")
         case PickedServer(id=part) | PickedClient(id=part):

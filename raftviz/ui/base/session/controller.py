@@ -26,7 +26,7 @@ from raftviz.core.session.edits import dispatch_together
 from raftviz.core.session.going_on import QUIET
 from raftviz.core.session.moves import last_move
 from raftviz.core.session.refusal import refusal_of
-from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
+from raftviz.core.session.selection import Picked, PickedCommit, PickedEntry, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, Edit, EditError
 from raftviz.core.sim.actions.action import ActionError
@@ -180,7 +180,9 @@ class SessionController(SessionSelector):
     def _argue_for_selection(self) -> None:
         picked, moment = self.selected, self.session.moment
         self.show_argument(
-            safety_argument(moment, picked) if isinstance(picked, PickedEntry) else None
+            safety_argument(moment, picked)
+            if isinstance(picked, PickedEntry | PickedCommit)
+            else None
         )
 
     @property

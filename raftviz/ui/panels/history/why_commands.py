@@ -1,9 +1,10 @@
 """Commands that explain the selected item and show its causes."""
 
+from raftviz.core.explain.committed_entries import commits_at, is_shown
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedEntry, PickedViolation, PickedVote
+from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedViolation, PickedVote
 from raftviz.core.sim.history import State
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.server import Leader
@@ -139,13 +140,16 @@ def choose_entry(controller: SessionController, step: int) -> None:
     If no entry is selected yet, select the newest one. Otherwise, add ``step`` to the index of the
     selected entry.
     """
+    picked = controller.selected
+    if isinstance(picked, PickedCommit) and is_shown(controller.session.moment, picked):
+        _choose_commit(controller, picked, step)
+        return
     host = _whose_log(controller.session.moment.state, controller.selected_server)
     log = host.disk.durable.log if host.status is Status.CRASHED else host.server.log
     first, last = log.snapshot_index + 1, log.last_index
     if first > last:
         controller.show_status(f"{controller.naming.name(host.id)} has no log entries.")
         return
-    picked = controller.selected
     at = picked.index + step if isinstance(picked, PickedEntry) else last
     entry = log[min(max(at, first), last)]
     controller.select(PickedEntry(host.id, entry.index, entry.term))
@@ -155,6 +159,19 @@ def choose_entry(controller: SessionController, step: int) -> None:
         what = "a no-op" if entry.command is None else command_words(entry.command.text)
     controller.show_status(
         f"Entry {entry.index} in the log of {controller.naming.name(host.id)}: {what}. Press Q to explain this entry."
+    )
+
+
+def _choose_commit(controller: SessionController, picked: PickedCommit, step: int) -> None:
+    committed, indexes = (
+        controller.session.moment.committed.log,
+        range(picked.index - 1, picked.index + 2),
+    )
+    near = [commit for index in indexes for commit in commits_at(committed, index)]
+    chosen = near[min(max(near.index(picked) + step, 0), len(near) - 1)]
+    controller.select(chosen)
+    controller.show_status(
+        f"Entry {chosen.index} in the committed log. Press Q to explain its commit."
     )
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.compare.state_differences import StateField
+from raftviz.core.explain.committed_entries import committer, entry_of, is_shown
 from raftviz.core.explain.event_text import (
     flight_title,
     is_unused_field,
@@ -79,6 +80,8 @@ def inspect(  # noqa: C901, PLR0911 - one return for each type
             return _inspect_link(moment, source, target)
         case selection.PickedEntry():
             return _inspect_entry(moment, picked) or inspect_server(moment, picked.server)
+        case selection.PickedCommit() if is_shown(moment, picked):
+            return _inspect_commit(moment, picked)
         case selection.PickedMachine(server=server):
             return _inspect_machine(moment, server)
         case selection.PickedVote():
@@ -190,26 +193,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
         return None
     entry = found[0]
     committed = _committed_words(moment, host, picked)
-    rows = [
-        SelectionRow("stored on", _holders_words(moment, entry), name="holders", comes_first=True),
-        SelectionRow("committed", committed, tells_commits=True, comes_first=True),
-    ]
-    title = entry.text_in(moment.naming)
-    if members := entry.configuration:
-        title = "joint configuration" if members.outgoing else "configuration"
-        rows[:0] = member_rows(members, moment.naming, comes_first=True)
-        if members.outgoing:
-            rows.append(
-                SelectionRow("decisions need", "a majority of both the old and the new voters")
-            )
-    command = entry.command
-    if command is not None and command.client:
-        rows.append(
-            SelectionRow(
-                "written by",
-                f"{moment.naming.name(command.client)}, serial number {command.serial}",
-            )
-        )
+    title, rows = _entry_rows(moment, entry, committed)
     is_compacted = index <= host.disk.durable.log.snapshot_index
     on_disk = "only covered by a snapshot" if is_compacted else _yes(_is_on_disk(host, entry))
     durable = value_or_unknown(host, "durable", on_disk)
@@ -230,6 +214,52 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     return Inspection(title, place, tuple(rows))
 
 
+def _inspect_commit(moment: Moment, picked: selection.PickedCommit) -> Inspection:
+    """Return the texts about an entry of the committed log. Perhaps no server has it any more."""
+    committed, naming = moment.committed.log, moment.naming
+    place = say("entry {index} of the committed log", index=picked.index)
+    if picked.term:
+        place = say("{place}[ · <term> {term}]", place=place, term=picked.term)
+    by: Text = "yes"
+    if leader := committer(moment, picked):
+        by = say(
+            "by {leader}[ in <term> {term}]",
+            leader=naming.name(leader.id),
+            term=leader.current_term,
+        )
+    if (entry := entry_of(committed, picked)) is None:
+        return Inspection("unknown entry", place, (SelectionRow("committed", by),))
+    title, rows = _entry_rows(moment, entry, by)
+    if rivals := [it.text_in(naming) for it in committed.entries_at(entry.index) if it != entry]:
+        rows.append(SelectionRow("conflicts with", first_lines(rivals), comes_first=True))
+    return Inspection(title, place, tuple(rows))
+
+
+def _entry_rows(moment: Moment, entry: Entry, committed: Text) -> tuple[str, list[SelectionRow]]:
+    """Return the title of an entry, and the rows that concern no single server."""
+    rows = [
+        SelectionRow("stored on", _holders_words(moment, entry), name="holders", comes_first=True),
+        SelectionRow("committed", committed, tells_commits=True, comes_first=True),
+    ]
+    title = entry.text_in(moment.naming)
+    if members := entry.configuration:
+        title = "joint configuration" if members.outgoing else "configuration"
+        rows[:0] = member_rows(members, moment.naming, comes_first=True)
+        if members.outgoing:
+            rows.append(
+                SelectionRow("decisions need", "a majority of both the old and the new voters")
+            )
+    command = entry.command
+    if command is not None and command.client:
+        rows.append(
+            SelectionRow(
+                "written by",
+                f"{moment.naming.name(command.client)}, serial number {command.serial}",
+            )
+        )
+    return title, rows
+
+
 def _is_on_disk(host: Host, entry: Entry) -> bool:
     log = host.disk.durable.log
     return entry.index <= log.snapshot_index or log.term_at(entry.index) == entry.term
@@ -241,6 +271,15 @@ def _holders_words(moment: Moment, entry: Entry) -> str:
     if any(host.unknown & {"log", "entries"} for host in hosts.values()):
         return UNKNOWN
     servers = sorted(holders_group(moment, entry).servers)
+    if len(entries := moment.committed.log.entries_at(entry.index)) > 1:
+        # After a bug, a rival can have the same term, or be the entry that a snapshot covers.
+        rivals = {*entries} - {entry}
+        logs = {it: shown_log(hosts[it]) for it in servers}
+        servers = [
+            it
+            for it in servers
+            if rivals.isdisjoint(logs[it].slice_with_compacted(entry.index, entry.index))
+        ]
     covered = [it for it in servers if entry.index <= shown_log(hosts[it]).snapshot_index]
     holders = [it for it in servers if it not in covered]
     unsaved = [
@@ -259,8 +298,8 @@ def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) 
     is_committed = moment.committed.event_of(picked.index, picked.term) is not None
     if "commit_index" in host.unknown:
         return "yes" if is_committed else UNKNOWN
-    if is_committed and (committer := unsound_committer(moment, host.server.log, picked.index)):
-        return f"according to {committer}"
+    if is_committed and (leader := unsound_committer(moment, host.server.log, picked.index)):
+        return f"according to {leader}"
     knows = picked.index <= host.server.commit_index
     if knows is is_committed or host.status is Status.CRASHED:
         return _yes(is_committed)

@@ -41,8 +41,8 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     """The additional width of a term that stands beside its command."""
     spare: int = 0
     """The index that has only the button for the next entry. Its column shrinks first."""
-    abreast: int = 1
-    """The number of tiles that stand side by side above a marked column."""
+    marked: float = 0
+    """The width of the receipts and the rival entries above a marked column."""
     changes: frozenset[MemberChange] = frozenset()
 
     @property
@@ -103,8 +103,9 @@ def _marked_width(
         min(wide, _NAMED * room.size) for index, wide in wanted.items() if index not in marked
     ]
     share = (free - sum(others)) / max(1, len(wanted) - len(others))
-    usual = min(_MARKED * room.abreast, _WIDEST) * room.size
-    return share if usual - room.size <= share < usual else usual
+    usual = _MARKED * room.size
+    widest = min(max(usual, room.marked), _WIDEST * room.size)
+    return min(share, widest) if share >= usual - room.size else usual
 
 
 def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> float:

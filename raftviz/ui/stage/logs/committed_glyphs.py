@@ -5,7 +5,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.card_glyphs import first_fitting
-from raftviz.ui.stage.logs.pieces import BAND_LABEL, BandLook, CommittedLook
+from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook
 
 _TWO_LINES, _SHORTENED = 2.0, 2.2
 """The least height of two lines, and the least width of a shortened command, as multiples of the text size."""
@@ -13,12 +13,12 @@ _TWO_LINES, _SHORTENED = 2.0, 2.2
 
 def draw_band(look: BandLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw the gray band. A low one has its label in one line."""
-    size, (title, rest) = look.size, BAND_LABEL
+    size, (title, rest) = look.size, look.label
     yield Figure(rounded(box, size / 2), fill=blend(theme.surface, theme.muted, 0.12))
     indent = round(0.6 * size)
     room = box._replace(x=box.x + indent, w=look.head - indent + 2)
     is_bold = True
-    if box.h >= _TWO_LINES * size:
+    if rest and box.h >= _TWO_LINES * size:
         first, second = _two_lines(room, size)
     else:
         is_bold = (
@@ -49,7 +49,8 @@ def draw_committed(look: CommittedLook, box: Box, theme: Theme, typeface: Typefa
         return
     first, second = _two_lines(room, size)
     text = _text(look, room.w, typeface)
-    is_bold = look.is_command and typeface.width(text, size, bold=True) <= room.w - 2
+    is_command = look.is_command and text == look.text
+    is_bold = is_command and typeface.width(text, size, bold=True) <= room.w - 2
     yield typeface.in_box(index, first, size, ink)
     yield typeface.in_box(text, second, size, ink, bold=is_bold)
 
@@ -76,4 +77,4 @@ def _one_line(look: CommittedLook, index: str, width: float, typeface: Typeface)
     if look.is_disputed:
         return _text(look, width, typeface)
     rest = width - typeface.width(f"{index} ", look.size)
-    return texts[0] if look.is_command and rest >= _SHORTENED * look.size else index
+    return text if look.is_command and rest >= _SHORTENED * look.size else index

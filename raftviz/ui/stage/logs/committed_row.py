@@ -21,6 +21,7 @@ def committed_pieces(
     line: Box,
     committed: CommittedLog,
     marks: TileMarks,
+    label: tuple[str, str],
     changes: CommittedChanges = (),
 ) -> Iterator[Piece]:
     """Yield the band with its label, and the tiles and folds on it."""
@@ -29,7 +30,7 @@ def committed_pieces(
     if not columns:
         return
     band = line._replace(x=MARGIN, w=columns[-1].x + columns[-1].w + 1 - MARGIN)
-    yield Piece(BandLook(size, shape.left - MARGIN), band)
+    yield Piece(BandLook(size, shape.left - MARGIN, label), band)
     _, y, _, high = line.grown(0, -max(1, line.h // 14))
     for first, last, x, wide, is_fold in columns:
         box, end = Box(x + 2, y, wide - 4, high), min(last, committed.last_index)

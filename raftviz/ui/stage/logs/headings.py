@@ -8,6 +8,7 @@ from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.committed_row import committed_pieces
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.pieces import (
+    BAND_LABEL,
     CapsuleLook,
     CommittedLook,
     Piece,
@@ -77,13 +78,15 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     kept = tuple([receipt for receipt in others if receipt not in tickets])
     lines, committed = heading_lines(grid, whole), table.committed
     marks = TileMarks(has_terms=table.has_terms, has_commands=table.has_commands)
+    label = BAND_LABEL if table.has_roles else (BAND_LABEL[0], "")
     ends = committed.last_index, table.used_index
     return (
         ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
         ScenePart(
-            committed_pieces, (grid, lines.committed, committed, marks, table.committed_changes)
+            committed_pieces,
+            (grid, lines.committed, committed, marks, label, table.committed_changes),
         ),
-        ScenePart(receipt_pieces, (grid, whole, kept)),
+        ScenePart(receipt_pieces, (grid, whole, kept, table.used_index)),
     )
 
 
@@ -101,34 +104,35 @@ def receipts_line(grid: LogGrid) -> Box:
 
 
 def receipt_pieces(
-    grid: LogGrid, unabridged: tuple[Receipt, ...], kept: tuple[Receipt, ...]
+    grid: LogGrid, unabridged: tuple[Receipt, ...], kept: tuple[Receipt, ...], used: int = 0
 ) -> Iterator[Piece]:
     """Yield each receipt above its entry. The receipt of a fast read follows the columns.
 
     The ``unabridged`` receipts keep all their words. Those that are ``kept`` give way to them,
-    but the latest one then follows the others, because a caption can name it.
+    but the latest one then follows the columns, because a caption can name it.
+    The columns up to the index ``used`` have entries, so no other receipt grows into them.
     """
     whole, size, left = heading_lines(grid, unabridged).receipts, grid.shape.small, grid.shape.left
     line = _lowest_line(grid, whole)
     placed = [*_unabridged(grid, whole, unabridged)]
     taken = [piece.box for piece in placed]
     taken += filter(None, [_place(grid, line, receipt) for receipt in kept])
+    end = grid.shape.end_of(used)
     for receipt in reversed(kept):
         box = _place(grid, line, receipt)
         free = _uncovered(box, placed, text_width(receipt.labels[-1], size) + 6) if box else None
         if free:
             box = free
-            # The last one has room for its command.
-            if not receipt.passenger and all(other.x <= box.x for other in taken):
-                needed = min(
-                    round(text_width(receipt.labels[0], size)) + 8, 2 * box.w, line.w - box.x
-                )
-                box = box._replace(w=max(box.w, needed))
+            is_last = box.x + box.w + 2 >= end and all(other.x <= box.x for other in taken)
+            if is_last and not receipt.passenger:  # It has room for its command.
+                most = min(2 * box.w, line.w - box.x)
+                needed = round(text_width(fitting(receipt.labels, size, most - 6), size)) + 8
+                box = box._replace(w=max(box.w, min(needed, most)))
             text = fitting(receipt.labels, size, box.w - 6)
             placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
         elif box and receipt is kept[-1] and receipt.entry and box.x > placed[0].box.x:
             text = f"#{receipt.entry.index} {receipt.labels[0]}"
-            start = max(other.x + other.w for other in taken) + 2
+            start = max(end, *[other.x + other.w for other in taken]) + 2
             box = box._replace(x=start, w=round(text_width(text, size)) + 8)
             if box.x + box.w <= line.w:
                 placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
@@ -197,6 +201,8 @@ def _unabridged(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iter
             place = place._replace(x=place.x + part * sharing.index(first), w=part - 2)
         if place and first.passenger:
             wide = round(max(place.w, wide - size / 2))
+        elif place and wide - size / 2 <= place.w:
+            wide = round(min(wide, place.w))
         if wide + 2 <= free:
             start = place.x + (place.w - wide) // 2 if place else grid.shape.right
             wanted.append((start, wide, texts))

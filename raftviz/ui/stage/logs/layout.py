@@ -12,7 +12,7 @@ import msgspec
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.raft.log import Log
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.columns import (
     FOLD,
     SNAPSHOT,
@@ -61,6 +61,8 @@ TEXT_LINE = 1.25
 
 MENU_BUTTON = 1.6
 """The width of the button that opens all moves of a row."""
+
+_LEAST_PADDING = 2
 
 MARGIN = 2
 """The room for outlines at the left and at the right edge, in pixels."""
@@ -331,16 +333,16 @@ def grid_for(
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
-    is_low = is_low or (table.has_commands and places.has_low_band and not table.you)
     term = _TERM_BESIDE * small if is_low or table.has_serials else 0
     if last and (needs or (room.fits_contents and not table.has_commands)):
         spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
     committed = table.committed
-    abreast = 2 if places.has_low_band and committed.conflicts else 1
     changes = table.changes if table.has_commands else frozenset()
-    across = ColumnRoom(left, free, small, fold, tight, term, unused, abreast, changes)
+    across = ColumnRoom(
+        left, free, small, fold, tight, term, unused, _harm_width(table, places, small), changes
+    )
     shown: range | tuple[int, ...]
     if scroll[0] is None:
         important, conflicts = (
@@ -371,12 +373,21 @@ def grid_for(
     )
 
 
+def _harm_width(table: LogsTable, places: RowPlaces, size: int) -> float:
+    """Return the width of what stands above a harmed column. In a low row, rivals stand side by side."""
+    labels = [receipt.labels[0] for receipt in table.harm.receipts if receipt.entry]
+    wide = max([0.92 * text_width(label, size, bold=True) + size for label in labels], default=0)
+    if places.has_low_band and (table.committed.conflicts or len(labels) > 1):
+        return 2 * max(wide, (_COMMAND + 1) * size)
+    return wide
+
+
 def _column_contents(table: LogsTable) -> tuple[tuple[Log, ...], tuple[int, ...]]:
     """Return the logs whose commands need room, and the indexes whose columns need room for a harm."""
     logs, committed = table.extent.logs, table.committed
     if not table.has_commands:
         return (), committed.conflicts[:2]
-    if table.extent.has_snapshot or table.harm:  # No card may show a committed command.
+    if table.extent.has_snapshot or table.harm:  # The cards can lack a committed command.
         logs += committed.parts
     return logs, tuple(dict.fromkeys(committed.conflicts + table.harmed_indexes))[:2]
 
@@ -540,7 +551,7 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     lines = min(lines, (pitch >= _ONE_LINE_BELOW * size) + (pitch >= _TWO_LINES_BELOW * size))
     texts = lines * round(TEXT_LINE * size)
     spare = pitch - texts - _LOW_TILE * size
-    padding = round(min(max(spare / 5, 2), 0.7 * size))
+    padding = round(min(max(spare / 5, _LEAST_PADDING), 0.7 * size))
     inner = pitch - 3 * padding
     # Signs and labels reach beyond the lower edge of a tile.
     overhang = size // (2 * max(1, lines)) if room.has_notes else 2
@@ -561,15 +572,17 @@ def _band_height(room: LogsRoom, size: int, rows: int, free: float) -> tuple[int
     They give up nothing that would cost them a line or their buttons. A low row returns height to them.
     """
     usual, low = 2 * round(_HEADING_LINE * size), round(_LOW_BAND * size)
-    if room.needs or room.fits_contents:
-        has_band = not room.needs or room.needs.headings > 1
-        return (low, low - usual) if has_band and free < _LOWEST * size * rows else (usual, 0)
-    cards = _ROOMY, _TWO_LINES_BELOW, _WITH_BUTTONS, _ONE_LINE_BELOW
-    for card in cards:
+    is_fitted = room.needs or room.fits_contents
+    # Only the columns of low tiles have room for a command beside its index.
+    card_height = round(_LOW_TILE * size) + 3 * _LEAST_PADDING
+    lowest = _LOWEST * size if is_fitted else card_height - (usual - low) / rows
+    if free < lowest * rows and (not room.needs or room.needs.headings > 1):
+        return low, low - usual
+    for card in () if is_fitted else (_ROOMY, _TWO_LINES_BELOW, _WITH_BUTTONS, _ONE_LINE_BELOW):
         if (spare := floor(free - rows * ceil(card * size))) >= 0:
             growth = min(spare, round((_SECOND_RECEIPT + _BAND_GROWTH) * size))
             return usual + max(0, growth - round(_SECOND_RECEIPT * size)), growth
-    return low, low - usual
+    return usual, 0
 
 
 def skipped_indexes(last_index: int) -> int:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from raftviz.core.compare.state_differences import differing_entries
 from raftviz.core.session.selection import (
     Picked,
+    PickedCommit,
     PickedEntry,
     PickedMachine,
     PickedServer,
@@ -13,6 +14,7 @@ from raftviz.core.session.selection import (
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, Piece
 from raftviz.ui.stage.logs.row_pieces import deleted_box
@@ -99,8 +101,16 @@ def fold_of(picked: Picked, table: LogsTable, grid: LogGrid) -> Box | None:
     return None
 
 
+def commit_boxes(table: LogsTable, grid: LogGrid) -> dict[PickedCommit, Box]:
+    """Return the entries of the committed log that have a tile, with its place."""
+    tiles = committed_tiles(table, grid).items()
+    return {PickedCommit(look.index, look.term, look.rank): box for look, box in tiles}
+
+
 def box_of(picked: Picked | None, table: LogsTable, grid: LogGrid) -> Box | None:
     """Return the place of a server's head, a state machine or an entry, even a deleted one, or None."""
+    if isinstance(picked, PickedCommit):
+        return commit_boxes(table, grid).get(picked)
     for at in grid.places.visible:
         row = table.rows[at]
         if picked == PickedServer(row.server):

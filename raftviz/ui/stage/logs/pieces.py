@@ -103,6 +103,7 @@ class BandLook(msgspec.Struct, frozen=True, gc=False):
 
     size: int
     head: float
+    label: tuple[str, str] = BAND_LABEL
 
 
 class CommittedLook(msgspec.Struct, frozen=True, gc=False):

@@ -38,6 +38,10 @@ class LogsSeries:
             tables[0],
             rows=max((table.rows for table in tables), key=len),
             extent=extent_of([log for table in tables for log in table.extent.logs]),
+            committed=max(
+                (table.committed for table in tables),
+                key=lambda committed: (len(committed.conflicts), committed.last_index),
+            ),
             is_machine_topic=any(table.is_machine_topic for table in tables),
             has_facts=any(row.facts for table in tables for row in table.rows),
             receipts=tuple(receipt for table in tables for receipt in table.receipts),

@@ -15,9 +15,11 @@ from PySide6.QtGui import (
 )
 
 from raftviz.core.analysis.answers import PositionAnswers
+from raftviz.core.explain.committed_entries import commits_at
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import (
     Picked,
+    PickedCommit,
     PickedEntry,
     PickedMachine,
     PickedServer,
@@ -36,7 +38,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
-from raftviz.ui.stage.logs.marks import answer_marks, box_of, differing, user_marks
+from raftviz.ui.stage.logs.marks import answer_marks, box_of, commit_boxes, differing, user_marks
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
 from raftviz.ui.stage.logs.outline import CardsOutline
@@ -46,7 +48,7 @@ from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
 from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
-from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
+from raftviz.ui.stage.logs.words import cell_words, commit_words, row_words, table_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.figures import with_all_servers
 from raftviz.ui.stage.model.cards.moves import CardMoves
@@ -78,6 +80,7 @@ class LogsView(PaintedArea):
         self._step_needs_mishaps = False
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, _key_of)
         self.moves = RowsInput(self, self._repaint)
+        self.moves.top_passed.connect(self._select_newest_commit)
         self.moves.move_wanted.connect(self._deselect)
         self.moves.offer_taken.connect(lambda offer: self._deselect(offer.action))
         self.offers_moves = False
@@ -227,8 +230,8 @@ class LogsView(PaintedArea):
         self._picked = selected
         if self._frame is not None:
             self._read(self._frame)
-        if self._entry:
-            self._bring_into_view(self._entry)
+        if isinstance(selected, PickedEntry | PickedCommit):
+            self._bring_into_view(selected.index)
         if self._selected:
             self.show_servers((self._selected,))
         self._fit()
@@ -396,10 +399,11 @@ class LogsView(PaintedArea):
             self._fit()
 
     def _place_button(self) -> None:
-        """Place the button “Newest” above the names, if it is needed."""
+        """Place the button “Newest” above the label of the committed log, if it is needed."""
         self._button.setVisible(not self._follows)
-        size, bottom = self._button.sizeHint(), round(self._grid.places.top) if self._grid else 0
-        self._button.setGeometry(QRect(4, bottom - size.height(), size.width(), size.height()))
+        size, places = self._button.sizeHint(), self._grid.places if self._grid else None
+        top = max(0, round(places.top) - places.band - size.height()) if places else 0
+        self._button.setGeometry(QRect(4, top, size.width(), size.height()))
 
     # Handle Qt events
 
@@ -480,8 +484,11 @@ class LogsView(PaintedArea):
 
     def picked_at(self, position: QPointF) -> Picked | None:
         """Return the entry, state machine or server at a position in the widget."""
-        if self.table is None or (at := self.grid.row_at(position.y())) is None:
+        if self.table is None:
             return None
+        if (at := self.grid.row_at(position.y())) is None:
+            tiles = commit_boxes(self.table, self.grid).items()
+            return next((it for it, box in tiles if box.contains(position.x(), position.y())), None)
         machine = PickedMachine(self.table.rows[at].server)
         box = None if self._only_answers else box_of(machine, self.table, self.grid)
         if box and box.contains(position.x(), position.y()):
@@ -503,7 +510,8 @@ class LogsView(PaintedArea):
         chosen = [
             layout.item_in_row(row, self._entry) for row in rows if row.server == self._selected
         ]
-        return next(iter(chosen), None), QPointF(self.viewport().rect().center())
+        commit = self._picked if isinstance(self._picked, PickedCommit) else None
+        return next(iter(chosen), commit), QPointF(self.viewport().rect().center())
 
     @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
@@ -512,7 +520,7 @@ class LogsView(PaintedArea):
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Scroll with End, Page Up and Page Down, and select a server with Up and Down."""
+        """Scroll with End, Page Up and Page Down, and select a row with Up and Down."""
         across = self.horizontalScrollBar()
         match event.key():
             case Qt.Key.Key_End:
@@ -522,13 +530,25 @@ class LogsView(PaintedArea):
             case Qt.Key.Key_PageDown:
                 across.setValue(across.value() + across.pageStep())
             case Qt.Key.Key_Up | Qt.Key.Key_Down if self.table is not None:
-                step = 1 if event.key() == Qt.Key.Key_Down else -1
-                servers = [row.server for row in self.table.rows]
-                at = servers.index(self._selected) + step if self._selected in servers else 0
                 if not self._only_answers:
-                    self.picked.emit(PickedServer(servers[min(max(at, 0), len(servers) - 1)]))
+                    step = 1 if event.key() == Qt.Key.Key_Down else -1
+                    self._select_next_row(self.table, step)
             case _:
                 event.ignore()
+
+    def _select_next_row(self, table: LogsTable, step: int) -> None:
+        """Select the server above or below the selection. Above the first one is the committed log."""
+        servers = [row.server for row in table.rows]
+        at = servers.index(self._selected) + step if self._selected in servers else 0
+        stays_above = step < 0 and isinstance(self._picked, PickedCommit)
+        if table.committed.last_index and (at < 0 or stays_above):
+            self._select_newest_commit()
+        else:
+            self.picked.emit(PickedServer(servers[min(max(at, 0), len(servers) - 1)]))
+
+    def _select_newest_commit(self) -> None:
+        if self.table and (last := self.table.committed.last_index):
+            self.picked.emit(commits_at(self.table.committed, last)[-1])
 
     @guarded
     def wheelEvent(self, event: QWheelEvent) -> None:
@@ -562,6 +582,9 @@ class LogsView(PaintedArea):
                         (row.server, index), words, box, partial(self._pick, item), role=role
                     )
                     things.append(self.answers.thing(thing, item))
+        for commit, box in commit_boxes(table, grid).items():
+            words, pick = commit_words(table, commit), partial(self._pick, commit)
+            things.append(Thing(commit, words, box, pick, role=QAccessible.Role.Cell))
         return things + self.moves.things()
 
     def words_at(self, position: QPointF) -> str:
@@ -579,7 +602,9 @@ class LogsView(PaintedArea):
             (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
         )
         row = None if at is None else table.rows[at]
-        if column is None:
+        if isinstance(picked := self.picked_at(position), PickedCommit):
+            words = commit_words(table, picked)
+        elif column is None:
             words = row_words(table, row, card_details(state, row)) if row else ""
         elif row is None:
             words = "\n".join(copies_words(state, column.first))
@@ -587,7 +612,7 @@ class LogsView(PaintedArea):
             words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
         else:
             words = cell_words(table, row, column.first, cell_details(state, row, column.first))
-        return self.answers.words(self.picked_at(position), words)
+        return self.answers.words(picked, words)
 
 
 def _key_of(picked: Picked) -> tuple[int | None, int]:

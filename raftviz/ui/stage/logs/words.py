@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 
+from raftviz.core.explain.committed_entries import commits_at, entry_of
 from raftviz.core.explain.field_text import entry_words
 from raftviz.core.explain.member_changes import MemberChanges, change_at
 from raftviz.core.explain.unknown_values import UNKNOWN
+from raftviz.core.session.selection import PickedCommit
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.viewpoint import LAST, PREVIOUS
 from raftviz.raft.addresses import Naming
@@ -22,7 +24,7 @@ def table_words(table: LogsTable) -> str:
     if leaders := [row.head.name for row in table.rows if row.head.is_leader]:
         parts.append(f"{'Leaders' if len(leaders) > 1 else 'Leader'}: {listed(leaders)}.")
     if committed.last_index:
-        parts.append(f"Committed by a leader: the entries up to {committed.last_index}.")
+        parts.append(f"{_committed_title(table)}: the entries up to {committed.last_index}.")
     parts += [f"Different entries are committed at index {at}." for at in committed.conflicts]
     parts.append(f"Last entry: {table.last_index or 'none'}.")
     receipts = {receipt.number: receipt for receipt in (*table.receipts, *table.harm.receipts)}
@@ -39,10 +41,28 @@ def table_words(table: LogsTable) -> str:
 def cards_text(table: LogsTable) -> str:
     """Describe all cards with their entries, as the alternative text of an image."""
     lines = [table_words(table)]
+    for index in range(table.extent.compacted + 1, table.committed.last_known + 1):
+        lines += [commit_words(table, it) for it in commits_at(table.committed, index)]
     for row in table.rows:
         indexes = range(row.body.log.snapshot_index + 1, table.used_index + 1)
         lines += row_words(table, row), *(cell_words(table, row, index) for index in indexes)
     return " ".join(f"{line.removesuffix('.')}." for text in lines for line in text.splitlines())
+
+
+def _committed_title(table: LogsTable) -> str:
+    return "Committed by a leader" if table.has_roles else "Committed"
+
+
+def commit_words(table: LogsTable, picked: PickedCommit) -> str:
+    """Describe a tile of the committed log."""
+    entry = entry_of(table.committed, picked) or Entry(picked.index, 0, UNKNOWN_COMMAND)
+    title = _title(entry, table.rows[0].body.naming)
+    lines: list[Text] = [say("{row}: {title}", row=_committed_title(table), title=title)]
+    if len(table.committed.entries_at(picked.index)) > 1:
+        lines.append(
+            "The entry is marked red, because another entry is committed at this index, too."
+        )
+    return _text(table, lines)
 
 
 def row_words(table: LogsTable, row: LogRow, details: Iterable[str] = ()) -> str:

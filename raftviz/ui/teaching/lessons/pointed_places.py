@@ -141,6 +141,14 @@ class _StageSearch:
         if kind == "button" and isinstance(piece.look, pieces.CapsuleLook):
             if _is_title(words, " ".join(piece.look.lines)):
                 yield piece.box
+        elif isinstance(piece.look, pieces.BandLook):
+            # Lessons of earlier releases can quote other labels of the committed entries.
+            last = self._logs.table.committed.last_index if self._logs.table else 0
+            if _contains(text, words) or words.lower() in (
+                f"committed to #{last}",
+                "committed this",
+            ):
+                yield piece.box
         elif (kind == "value" and words) or (
             kind == "text" and not isinstance(piece.look, TileLook | pieces.CapsuleLook)
         ):

@@ -6,7 +6,13 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.session.selection import Picked, PickedClient, PickedEntry, PickedMessage
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedCommit,
+    PickedEntry,
+    PickedMessage,
+)
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.messages import ClientRequest
@@ -82,7 +88,7 @@ def origin_beside(session: Session, branch: Branch, time_us: int) -> Origin:
 def followed_in(moment: Moment, picked: Picked | None) -> FollowedEntry | FollowedCommand | None:
     """Return the entry or command that belongs to the selected item, or None."""
     state, command = moment.state, None
-    if isinstance(picked, PickedEntry):
+    if isinstance(picked, PickedEntry | PickedCommit):
         return FollowedEntry(picked.index, picked.term)
     if isinstance(picked, PickedClient) and picked.id in state.clients:
         operation = state.clients[picked.id].operation

@@ -46,6 +46,8 @@ _NO_MISHAP = "No server can send a request now. Click “Time out” first."
 class RowsInput(QObject):
     """Takes those events of the logs that are about moves. Without ``offers``, it takes none."""
 
+    top_passed = Signal()
+    """Emitted when the user presses Up in the first row."""
     move_wanted = Signal(object)
     """Emitted with the action that the user has chosen."""
     offer_taken = Signal(object)
@@ -303,6 +305,8 @@ class RowsInput(QObject):
         if focused and key in (_Key.Key_Up, _Key.Key_Down):
             servers = (offer.server for offer in following if offer.server != focused.server)
             self._focused = next(servers, focused.server), focused.key[1]
+            if key == _Key.Key_Up and self._focused[0] == focused.server:
+                self.top_passed.emit()
         else:
             self._focused = following[0].key if following else None
         self._repaint()

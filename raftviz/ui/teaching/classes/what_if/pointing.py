@@ -11,6 +11,7 @@ from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
+    PickedCommit,
     PickedEntry,
     PickedLink,
     PickedMessage,
@@ -62,6 +63,8 @@ def _name_of(moment: Moment, thing: Picked | None) -> str:
             return f"{name(source)} ↔ {name(target)}"
         case PickedEntry(server=server, index=index):
             return f"{name(server)} #{index}"
+        case PickedCommit(index=index):
+            return f"#{index}"
         case PickedClient(id=client):
             return name(client)
     owner = server_of(thing)
