@@ -1,4 +1,4 @@
-"""What the slider of the play bar shows: the terms with their leaders, the moves and the bookmarks."""
+"""What the slider of the play bar shows: its scale, the terms with their leaders, the moves and the bookmarks."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
@@ -15,6 +15,46 @@ from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.lineage import divergence, lineage_of
 from raftviz.raft.server import Leader
+
+_QUIET_US = 150_000
+"""The slider shortens a longer period without a milestone."""
+
+
+class SliderScale:
+    """Converts between times and distances from the slider's start, so that quiet periods are short.
+
+    A distance is in µs of a busy period. Between two milestones, it grows evenly with the time.
+    """
+
+    def __init__(self, begins_us: int) -> None:
+        self.begins_us = begins_us
+        self._times, self._distances = [begins_us], [0.0]
+
+    def add_milestone(self, time_us: int) -> None:
+        """End a period at this time. The distances of earlier milestones stay the same."""
+        if time_us > self._times[-1]:
+            self._distances.append(self.distance(time_us, time_us))
+            self._times.append(time_us)
+
+    def distance(self, time_us: float, head_us: int) -> float:
+        """Return the distance of a time, in a run that is known until ``head_us``."""
+        period = bisect_right(self._times, time_us) - 1
+        if period < 0:
+            return 0.0
+        passed_us = time_us - self._times[period]
+        return self._distances[period] + passed_us * self._factor(period, head_us)
+
+    def time_us(self, distance: float, head_us: int) -> float:
+        """Return the time at a distance that is not negative."""
+        period = bisect_right(self._distances, distance) - 1
+        rest = distance - self._distances[period]
+        return self._times[period] + rest / self._factor(period, head_us)
+
+    def _factor(self, period: int, head_us: int) -> float:
+        """Return the distance per µs. A longer period is wider, but never twice as wide as ``_QUIET_US``."""
+        end_us = self._times[period + 1] if period + 1 < len(self._times) else head_us
+        share = _QUIET_US / max(_QUIET_US, end_us - self._times[period])
+        return share * (2 - share)
 
 
 @attrs.frozen

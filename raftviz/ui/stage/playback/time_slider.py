@@ -34,6 +34,7 @@ from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.icons import shape_path
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.playback.slider_model import (
+    SliderScale,
     TermIndex,
     TermSpan,
     move_ends,
@@ -51,7 +52,7 @@ _SHORTEST_US = 100_000
 """The least time that the slider spans."""
 
 _HEADROOM = 1.25
-"""When the simulation reaches the end of the slider, the slider spans this multiple of the simulated time."""
+"""When the simulation reaches the end of the slider, the slider spans this multiple of the distance so far."""
 
 _KEYS = (Qt.Key.Key_Left, Qt.Key.Key_Right)
 
@@ -67,7 +68,10 @@ class TimeSlider(QWidget):
         self._controller = controller
         self._theme: Theme = LIGHT
         self._moment = controller.session.moment
-        self._begin = self._end = 0
+        self._scale = SliderScale(self._moment.branch.begins_us)
+        self._length = 0
+        """The distance between the ends of the slider: on its scale, or in moves."""
+        self._begin = 0
         self._head = 0
         """The last position that the user may see."""
         self._move_ends: list[int] = []
@@ -110,22 +114,23 @@ class TimeSlider(QWidget):
         branch, count, self._moment = moment.branch, moment.known_count, moment
         if moment.history is not before.history:
             self._terms = Indexes(partial(TermIndex, moment.history))
-        if branch is not before.branch or count < self._read:
-            self._head = self._end = self._read = 0
+        has_other_start = branch.begins_us != self._scale.begins_us
+        if branch is not before.branch or count < self._read or has_other_start:
+            self._head = self._length = self._read = 0
+            self._scale = SliderScale(branch.begins_us)
             self._spans, self._milestones, self._marks_of = [], [], ()
         elif self._move_ends:
-            self._head = self._end = 0
+            self._head = self._length = 0
+        self._read_events(count)
         self._move_ends = move_ends(moment)
         if self._move_ends:
             self._begin, self._head = 0, len(self._move_ends) - 1
-            self._end = max(1, self._head)
+            self._length = max(1, self._head)
         else:
             reached = min(max(self._head, branch.time_at(count)), moment.known_us)
             self._begin, self._head = branch.begins_us, max(reached, moment.time_us)
-            if self._head >= self._end:
-                span = max(_SHORTEST_US, round(_HEADROOM * (self._head - self._begin)))
-                self._end = self._begin + span
-        self._read_events(count)
+            if (distance := self._distance(self._head)) >= self._length:
+                self._length = max(_SHORTEST_US, round(_HEADROOM * distance))
         self.update()
 
     def _read_events(self, count: int) -> None:
@@ -139,15 +144,28 @@ class TimeSlider(QWidget):
             self._reader.start()
             return
         told = milestones.told_between(branch, self._read, count)
+        for milestone in told:
+            if milestone.weight > Weight.BACKGROUND:
+                self._scale.add_milestone(branch.time_at(milestone.number + 1))
         self._milestones += [milestone for milestone in told if milestone.weight >= Weight.STEP]
         self._spans, self._read = terms.spans_until(count), count
 
     # Positions
 
+    def _distance(self, position: float) -> float:
+        return position if self._move_ends else self._scale.distance(position, self._head)
+
+    def _position_at(self, x: float) -> int:
+        """Return the known position that is nearest to a place."""
+        margin = _MARGIN * word_scale()
+        distance = max(0.0, x - margin) / (self.width() - 2 * margin) * self._length
+        position = distance if self._move_ends else self._scale.time_us(distance, self._head)
+        return min(round(position), self._head)
+
     def x_of(self, position: float) -> float:
         """Return the place of a position, in pixels."""
         margin = _MARGIN * word_scale()
-        share = max(0, position - self._begin) / max(1, self._end - self._begin)
+        share = self._distance(position) / max(1, self._length)
         return margin + share * (self.width() - 2 * margin)
 
     def _x_after(self, count: int) -> float:
@@ -174,7 +192,8 @@ class TimeSlider(QWidget):
     def marks(self) -> list[tuple[float, Milestone]]:
         """Return the marks with their places, from left to right. Of close marks, the heaviest stays."""
         moment, gap = self._moment, 4 * _MARK * word_scale()
-        shown = len(self._milestones), self._move_ends, self._end, self.width(), moment.secrecy, gap
+        sizes = self._length, self.width(), gap
+        shown = len(self._milestones), self._move_ends, moment.secrecy, sizes
         if shown == self._marks_of:
             return self._marks
         marks: list[tuple[float, Milestone]] = []
@@ -201,7 +220,7 @@ class TimeSlider(QWidget):
         labels, free = [], 0.0
         for count, time_us, name, bookmark in named_places(bookmarks, moment.branch):
             x = self._x_after(count) if ends else self.x_of(time_us)
-            is_on_track = ends[0] <= count <= ends[-1] if ends else time_us <= self._end
+            is_on_track = ends[0] <= count <= ends[-1] if ends else x <= self.width()
             room = min(_WIDEST_NAME * scale, self.width() - free - padding)
             text = metrics.elidedText(name, Qt.TextElideMode.ElideRight, room)
             if is_on_track and text and free <= x + padding:
@@ -244,7 +263,9 @@ class TimeSlider(QWidget):
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(theme.edge), 2))
-            p.drawLine(QPointF(self.x_of(self._head), y), QPointF(self.x_of(self._end), y))
+            p.drawLine(
+                QPointF(self.x_of(self._head), y), QPointF(self.width() - _MARGIN * scale, y)
+            )
             labels = self.labels()
             p.setFont(self._font)
             self._paint_terms(p, top, [box for box, _, _ in labels])
@@ -308,9 +329,7 @@ class TimeSlider(QWidget):
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         """Follow the pointer, but not into the time that is unknown."""
         if self._is_dragging and not self._snap_to_passage(event.position().x()):
-            left, right = self.x_of(self._begin), self.x_of(self._end)
-            share = max(0.0, (event.position().x() - left) / (right - left))
-            self._seek(min(self._begin + round(share * (self._end - self._begin)), self._head))
+            self._seek(self._position_at(event.position().x()))
 
     def _snap_to_passage(self, x: float) -> bool:
         """If a text of the lesson describes a moment near this place, go there, and return True."""

@@ -14,7 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, play
-from tests.ui.user import Person, SharedWindow
+from tests.ui.user import Person, SharedWindow, quiet_session
 
 
 @pytest.fixture
@@ -170,3 +170,33 @@ def test_an_open_question_hides_the_names_of_bookmarks(
     assert slider.labels()
     hide(slider, OPEN_QUESTION, monkeypatch)
     assert not slider.labels()
+
+
+@pytest.fixture
+def after_quiet(shared_window: SharedWindow) -> Person:
+    """The network is partitioned from 8 s to 8.6 s, between two quiet periods."""
+    session = quiet_session()
+    for time_ms, action in ((8000, acts.Partition(((1, 2),))), (8600, acts.Heal())):
+        session.advance_to(ms(time_ms))
+        session.dispatch(action)
+    session.advance_to(ms(12_000))
+    return shared_window.open(session)
+
+
+@pytest.mark.slow
+def test_quiet_periods_leave_room_for_a_partition(after_quiet: Person) -> None:
+    slider = after_quiet.window.play_bar.slider
+    assert slider.x_of(ms(8600)) - slider.x_of(ms(8000)) > slider.width() / 7
+
+
+@pytest.mark.slow
+def test_the_handle_follows_the_pointer_through_quiet_periods(after_quiet: Person) -> None:
+    slider = after_quiet.window.play_bar.slider
+    places = [round(slider.x_of(ms(time_ms))) for time_ms in (11_000, 8300, 4000, 100, 10_000)]
+    QTest.mousePress(slider, Qt.MouseButton.LeftButton)
+    handles = []
+    for x in places:
+        QTest.mouseMove(slider, QPoint(x, 5))
+        handles.append(round(slider.x_of(after_quiet.session.time_us)))
+    QTest.mouseRelease(slider, Qt.MouseButton.LeftButton)
+    assert handles == places
