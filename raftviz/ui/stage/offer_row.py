@@ -9,7 +9,7 @@ from raftviz.core.offers.offer import Offer
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.buttons import OptionButton
-from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.base.widgets.flow_row import SteadyRow
 from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.stage.offer_menu import offer_menu
 
@@ -17,7 +17,7 @@ _POSITIONS = 18
 """The length of the list of a server on the whiteboard."""
 
 
-class OfferRow(FlowRow):
+class OfferRow(SteadyRow):
     """Shows the usual offers that are possible now, then the buttons ``others``, and then “…”."""
 
     more_wanted = Signal(QPoint)
@@ -29,6 +29,7 @@ class OfferRow(FlowRow):
         self.more = OptionButton("…")
         super().__init__(*self.buttons, self.more, spacing=4)
         self._controller = controller
+        self._selected = controller.selected
         self._offers: tuple[Offer, ...] = ()
         for position, button in enumerate(self._of_offers):
             button.clicked.connect(partial(self._take, position))
@@ -59,7 +60,10 @@ class OfferRow(FlowRow):
         focused = [button for button in self.buttons if button.hasFocus()]
         hidden = [button.isHidden() for button in self.buttons]
         self._show_buttons()
-        if hidden != [button.isHidden() for button in self.buttons]:
+        if self._selected != self._controller.selected:
+            self._selected = self._controller.selected
+            self.close_gaps()
+        elif hidden != [button.isHidden() for button in self.buttons]:
             self.updateGeometry()
         if any(button.isHidden() for button in focused):
             self.take_focus()

@@ -25,11 +25,15 @@ class FlowRow(QWidget):
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
 
+    def _slots(self) -> list[tuple[QWidget, QSize]]:
+        """Return the widgets that take room, in their order and with their sizes."""
+        return [(widget, widget.sizeHint()) for widget in self._widgets if not widget.isHidden()]
+
     def _places(self, width: int) -> dict[QWidget, QRect]:
-        sizes = {widget: widget.sizeHint() for widget in self._widgets if not widget.isHidden()}
-        high = max((size.height() for size in sizes.values()), default=0)
+        slots = self._slots()
+        high = max((size.height() for _, size in slots), default=0)
         places, x, y = {}, 0, 0
-        for widget, size in sizes.items():
+        for widget, size in slots:
             if x and x + size.width() > width:
                 x, y = 0, y + high + _LINE_GAP_PX
             places[widget] = QRect(x, y, min(size.width(), width), high)
@@ -70,4 +74,42 @@ class FlowRow(QWidget):
         if event.type() in (QEvent.Type.LayoutRequest, QEvent.Type.Show):
             self.updateGeometry()
             self._arrange()
+        return super().event(event)
+
+
+class SteadyRow(FlowRow):
+    """A row in which no button slides under the pointer.
+
+    While the pointer is in the row, a button that goes leaves a gap, and one that comes stands at the end.
+    """
+
+    _held: tuple[tuple[QWidget, QSize], ...] = ()
+    """The slots while the pointer is in the row. If a widget has several, all but its last are gaps."""
+
+    def close_gaps(self) -> None:
+        """Put the visible widgets into their usual places."""
+        self._held = ()
+        self.updateGeometry()
+        self._arrange()
+
+    def _slots(self) -> list[tuple[QWidget, QSize]]:
+        slots = [*self._held]
+        positions = {widget: position for position, (widget, _) in enumerate(slots)}
+        for widget, size in super()._slots():
+            position = positions.get(widget)
+            if position is not None and widget.underMouse():  # Growing moves only later widgets.
+                slots[position] = widget, size.expandedTo(slots[position][1])
+            elif position is None or size.width() > slots[position][1].width():
+                slots.append((widget, size))
+        return slots
+
+    def _arrange(self) -> None:
+        self._held = tuple(self._slots()) if self.underMouse() else ()
+        super()._arrange()
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Hold the places from when the pointer enters the row until it leaves."""
+        if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave):
+            self.close_gaps()
         return super().event(event)

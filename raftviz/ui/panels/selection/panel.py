@@ -5,8 +5,8 @@ If the user clicks a value, raftviz explains which event set the value.
 
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QFont
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QFont, QMoveEvent
 from PySide6.QtWidgets import (
     QStackedLayout,
     QWidget,
@@ -16,6 +16,7 @@ from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.selection import PickedClient, PickedEntry, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, link_button
@@ -174,6 +175,7 @@ class SelectionPage(PageArea):
             spacing=8,
         )
         self.setWidget(page)
+        self.actions_row.installEventFilter(_PointerAnchor(self))
         self._shown: tuple[Inspection, bool, bool] | None = None
 
     def add_answers(self, answers: QWidget) -> None:
@@ -204,3 +206,19 @@ class SelectionPage(PageArea):
         self.ask.setVisible(can_ask)
         # Update the layout now. Otherwise, Qt would paint the next frame with the old layout.
         self._column.activate()
+
+
+class _PointerAnchor(QObject):
+    """Keeps a widget under the pointer if the fields above it change their height. The page moves instead."""
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        area = self.parent()
+        if not (isinstance(area, PageArea) and isinstance(watched, QWidget)):
+            return False
+        if isinstance(event, QMoveEvent) and watched.underMouse():
+            top = area.viewportMargins().top() + event.oldPos().y() - event.pos().y()
+            area.setViewportMargins(0, top, 0, 0)
+        elif event.type() in (QEvent.Type.Leave, QEvent.Type.HideToParent):
+            area.setViewportMargins(0, 0, 0, 0)
+        return False

@@ -1,16 +1,20 @@
 """A click selects, and the inspector shows the fields and the actions."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QEvent, QPoint, QRect, Qt
+from PySide6.QtGui import QEnterEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QMenu
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from raftviz.core.session.selection import PickedEntry, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import ONLY_WATCHING, Staging
 from raftviz.ui.base.session.arrangement import WindowFacts, WindowMode
-from tests.ui.user import Person, SharedWindow, by_id, quiet_session
+from tests.ui.user import Person, SharedWindow, by_id, quiet_session, selection_buttons
 
 pytestmark = pytest.mark.slow
 
@@ -160,3 +164,56 @@ def test_in_a_comparison_the_buttons_act_on_the_focused_branch(person: Person) -
     person.click_offer("crash")
     assert not person.state.hosts[2].is_up
     assert len(root) == count
+
+
+@contextmanager
+def pointing_at(button: QWidget) -> Iterator[None]:
+    widgets = button, button.parentWidget()
+    for widget in widgets:
+        QApplication.sendEvent(widget, QEnterEvent(QPoint(), QPoint(), QPoint()))
+    yield
+    for widget in widgets:
+        QApplication.sendEvent(widget, QEvent(QEvent.Type.Leave))
+
+
+def button_places(person: Person) -> dict[QWidget, QRect]:
+    for _ in range(4):
+        QApplication.processEvents()
+    row = person.inspector.actions_row
+    shown = (button for button in (*row.buttons, row.more) if button.isVisible())
+    return {button: QRect(button.mapTo(person.window, QPoint()), button.size()) for button in shown}
+
+
+@pytest.mark.parametrize("is_leader", [True, False])
+@pytest.mark.parametrize("offer", ["compact", "pause-server", "crash"])
+def test_no_other_button_slides_under_the_pointer(
+    person: Person, offer: str, is_leader: bool
+) -> None:
+    person.click_server(person.leader().id if is_leader else followers(person)[0])
+    clicked = selection_buttons(person.window)[offer]
+    pointer = button_places(person)[clicked].center()
+    with pointing_at(clicked):
+        clicked.click()
+        places = button_places(person)
+    pointed = {button for button, place in places.items() if place.contains(pointer)}
+    assert pointed <= {clicked}
+
+
+def test_the_gap_of_a_button_closes_when_the_pointer_leaves(person: Person) -> None:
+    person.click_server(followers(person)[0])
+    clicked = selection_buttons(person.window)["compact"]
+    button_places(person)
+    with pointing_at(clicked):
+        clicked.click()
+        held = [button.pos() for button in button_places(person)]
+    assert [button.pos() for button in button_places(person)] != held
+
+
+def test_the_buttons_stay_under_the_pointer_when_fields_above_them_go(person: Person) -> None:
+    person.click_server(followers(person)[0])
+    clicked = selection_buttons(person.window)["crash"]
+    before = button_places(person)[clicked]
+    with pointing_at(clicked):
+        clicked.click()
+        after = button_places(person)[clicked]
+    assert after.topLeft() == before.topLeft()
