@@ -12,7 +12,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.core.explain.outcomes import Headline
+from raftviz.core.explain.point import StagePoint
 from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.targets import leader_of
@@ -21,6 +24,7 @@ from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.history import State
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.raft.sentences import say
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.fonts import word_scale
@@ -49,6 +53,13 @@ _LOGS_SHARE = 0.6
 
 _MOST_IDLE_EVENTS = 10_000
 """After this many events without an action of the user, the run begins again. This limits its memory."""
+
+_STEPS_OF_COMMIT = (
+    MilestoneKind.FIRST_COPY,
+    MilestoneKind.COPY,
+    MilestoneKind.MAJORITY,
+    MilestoneKind.COMMIT,
+)
 
 
 class HomeCluster(QWidget):
@@ -98,15 +109,16 @@ class HomeCluster(QWidget):
         for link in (self.play, self.tools):
             link.setProperty("accent", "true")
         head, foot = row_layout(None, (self.sentence, 1)), row_layout(None)
-        head.addWidget(self.play, 0, Qt.AlignmentFlag.AlignTop)
-        self._usual = FlowRow(self.crash, self.write, self.split, self.restart, spacing=8)
+        usual = FlowRow(self.crash, self.write, self.split, self.restart, spacing=8)
         self.message_actions = row = OfferRow(self.controller)
         row.more_wanted.connect(
             lambda at: offer_menu(self.controller.offers, self.controller.take, self).popup(at)
         )
         row.hide()
-        foot.addWidget(self._usual, 1)
-        foot.addWidget(row, 1)
+        # In the place of the usual buttons, a second click on *Drop* would crash the leader.
+        head.addWidget(row, 1)
+        head.addWidget(self.play, 0, Qt.AlignmentFlag.AlignTop)
+        foot.addWidget(usual, 1)
         foot.addWidget(self.tools, 0, Qt.AlignmentFlag.AlignBottom)
         column_layout(self, head, (self.stage, 1), foot, margins=(20, 16, 16, 14), spacing=4)
 
@@ -115,6 +127,7 @@ class HomeCluster(QWidget):
         self.stage.set_theme(theme)
         self.stage.set_text_scale(word_scale())
         self.sentence.setFixedHeight(2 * self.sentence.fontMetrics().lineSpacing() + 2)
+        self.message_actions.setMinimumHeight(self.sentence.height())
         if reduced_motion != self._has_reduced_motion:
             self._has_reduced_motion = reduced_motion
             self.stage.set_reduced_motion(reduced=reduced_motion)
@@ -173,7 +186,7 @@ class HomeCluster(QWidget):
         self.stage.set_selected(self.controller.selected)
         has_message = self.controller.selected_flight is not None
         if has_message != self._shows_message:
-            self._usual.setHidden(has_message)
+            self.sentence.setHidden(has_message)
             self.message_actions.setVisible(has_message)
             self._set_playing(plays=self.plays)
 
@@ -212,6 +225,8 @@ class HomeCluster(QWidget):
     def _show_sentence(self) -> None:
         """Until the user acts, say only whether the cluster runs. Then tell what happens."""
         point = self.controller.point if self._acted_at else None
+        if point:
+            point = _takeover(point, self.controller.session) or point
         self.stage.set_subject(point.subject if point else NO_SUBJECT)
         state = "This cluster is running." if self._runs else "This cluster is paused."
         self.sentence.setText(point.headline.sentence if point else state)
@@ -228,6 +243,25 @@ class HomeCluster(QWidget):
         super().hideEvent(event)
         self._is_on_screen = False
         self.controller.rest()
+
+
+def _takeover(point: StagePoint, session: Session) -> StagePoint | None:
+    """If a sentence is about committing the no-op of a new leader, say instead who has taken over."""
+    explained, leader = point.explained, leader_of(session.moment.state.hosts)
+    if explained is None or leader is None or not explained.count:
+        return None
+    milestone = session.milestones.at(explained.branch, explained.count - 1)
+    if milestone is None or milestone.kind not in _STEPS_OF_COMMIT:
+        return None
+    term = leader.server.current_term
+    if [(entry.term, entry.content) for entry in milestone.entries] != [(term, None)]:
+        return None
+    sentence = say(
+        "{leader} has taken over as the <leader> of <term> {term}.",
+        leader=explained.naming.mention(leader.id),
+        term=term,
+    )
+    return StagePoint(Headline(sentence, ""), NO_SUBJECT)
 
 
 def _booking(number: int) -> Request:

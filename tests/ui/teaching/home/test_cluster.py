@@ -167,3 +167,23 @@ def test_a_selected_message_waits_until_it_is_dropped(person: Person, cluster: H
     cluster.message_actions.buttons[0].click()
     assert flight not in watch(person, 0).flights
     assert cluster.controller.session.playback.playing
+
+
+@pytest.mark.parametrize("fault", ["crash", "split"])
+def test_a_fault_ends_with_who_has_taken_over(
+    person: Person, cluster: HomeCluster, fault: str
+) -> None:
+    getattr(cluster, fault).click()
+    leader = leader_of(watch(person, 15).hosts)
+    assert cluster.sentence.text().startswith(f"S{leader.id} has taken over")
+
+
+def test_no_button_takes_the_place_of_drop(person: Person, cluster: HomeCluster) -> None:
+    cluster.write.click()
+    cluster.stage.canvas.picked.emit(PickedMessage(max(watch(person, 0).flights)))
+    QApplication.processEvents()
+    drop = cluster.message_actions.buttons[0]
+    pointer = drop.mapTo(cluster, drop.rect().center())
+    drop.click()
+    QApplication.processEvents()
+    assert cluster.childAt(pointer) is cluster.sentence
