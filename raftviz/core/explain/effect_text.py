@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable
 from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted_copy
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold, has_secret_bug, may_cite
-from raftviz.core.explain.receipts import ticket_holder
+from raftviz.core.explain.receipts import is_seat_count, receipt_words, ticket_holder
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
@@ -228,6 +228,10 @@ class EffectText:
         template = "{me} got the response{result} to {command} after {took}."
         if result and ticket_holder(text, result):
             template = "{me} got the ticket{result}{whose} after {took}."
+        machine = self._moment.history.settings.options.blank.machine
+        if result and is_seat_count(text, result, machine):
+            template = "{me}'s read returned{result} after {took}."
+            result = receipt_words(text, result, machine)
         return self._say(
             template,
             result="" if result is None else f" “{for_display(result)}”",

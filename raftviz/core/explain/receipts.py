@@ -84,14 +84,26 @@ def ticket_holder(command: str, result: str) -> str:
     return "" if result in _REFUSALS else for_display(passenger_of(command))
 
 
+def is_read_result(command: str, result: str) -> bool:
+    """Return whether a response is the result of a read."""
+    return command.partition(" ")[0] == "get" and result != SESSION_EXPIRED
+
+
+def is_seat_count(command: str, result: str, machine: Machine | None) -> bool:
+    """Return whether a response is the number of sold seats."""
+    return (
+        is_read_result(command, result) and isinstance(machine, SeatsMachine) and result.isdigit()
+    )
+
+
 def receipt_words(command: str, result: str, machine: Machine | None = None) -> str:
     """Return a response in a few words, such as “ok: x=1” or “read x: 1”."""
     if result == SESSION_EXPIRED:
         return result
-    verb, space, key = command.partition(" ")
-    if verb == "get" and isinstance(machine, SeatsMachine) and result.isdigit():
+    if is_seat_count(command, result, machine):
         return f"{counted(int(result), 'seat')} sold"
-    if verb == "get":
+    if is_read_result(command, result):
+        _, space, key = command.partition(" ")
         return for_display(f"read{space}{key}: {result or 'empty'}")
     if passenger := passenger_of(command):
         return for_display(f"{passenger}: {result}")

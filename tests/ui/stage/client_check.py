@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.events import Delivered
 from raftviz.raft.messages import NotLeader
+from raftviz.raft.state_machine import SESSION_EXPIRED
 from raftviz.ui.stage.logs.pieces import CapsuleLook
 
 
@@ -40,7 +41,10 @@ def _is_rejected(moment, client) -> bool:
 
 def _is_true(status: str, moment, client) -> bool:
     if (operation := client.operation) is None:
-        return status.startswith("got ") and client.last_result in status
+        befores = (record.before for record in _records(moment, client, moment.count))
+        commands = (old.operation.command.text for old in befores if old and old.operation)
+        has_read = next(commands, "").startswith("get") and client.last_result != SESSION_EXPIRED
+        return status.startswith("read" if has_read else "got ") and client.last_result in status
     verb = "rejected" if _is_rejected(moment, client) else "waits"
     return status.startswith(verb) and status.endswith(f" S{operation.asked}")
 

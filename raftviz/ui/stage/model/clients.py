@@ -9,7 +9,9 @@ from msgspec.structs import replace
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import (
     is_last_receipt_broken,
+    is_read_result,
     is_rejected,
+    is_seat_count,
     last_response,
     last_served,
     receipt_words,
@@ -47,6 +49,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_rejected: bool = False
     has_left: bool = False
     contact: int = 0
+    verb: str = "got"
+    """The word before the receipts, unless the first one has its own verb."""
 
     @property
     def statuses(self) -> tuple[str, ...]:
@@ -55,8 +59,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
             return f"rejected by {self.asked}", "rejected"
         if self.receipts:
             receipts = ", then ".join(self.receipts) + (" ✗" if self.is_broken else "")
-            verb = "then got" if self.is_later else "got"
-            return f"{verb} {receipts}", receipts
+            clause = f"{self.verb} {receipts}".lstrip()
+            return f"then {clause}" if self.is_later else clause, receipts
         if not self.asked:
             return ("",)
         short = f"waits at {self.asked}", "waits"
@@ -72,6 +76,13 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         """What the symbol says, such as “Client C1 got ok: x=1”."""
         status = self.status.removesuffix(" ✗") + (" (broken)" if self.is_broken else "")
         return f"{self.name if self.is_passenger else f'Client {self.name}'} {status}".strip()
+
+
+def _verb(moment: Moment, command: str, result: str) -> str:
+    """Return the word before a response. The words for most reads, such as “read x: 1”, need none."""
+    if is_seat_count(command, result, moment.history.settings.options.blank.machine):
+        return "read:"
+    return "" if is_read_result(command, result) else "got"
 
 
 def _got(moment: Moment, client: Address, command: str, result: str) -> str:
@@ -128,7 +139,12 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         texts = [
             _got(moment, client.id, receipt.command.text, receipt.result) for receipt in broken
         ]
-        return state(receipts=tuple(texts), is_broken=True, is_later=broken[0] != harm.receipts[0])
+        return state(
+            receipts=tuple(texts),
+            verb=_verb(moment, broken[0].command.text, broken[0].result),
+            is_broken=True,
+            is_later=broken[0] != harm.receipts[0],
+        )
     if operation is not None:
         passenger = passenger_of(operation.command.text)
         command = for_display(passenger or operation.command.text)
@@ -144,5 +160,9 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
     if response:
         # Of the tickets in a harm, the harm says which are torn, as it does above the columns.
         is_torn = bool(holder and harm and not own) and is_last_receipt_broken(moment, client.id)
-        return state(receipts=(_got(moment, client.id, *response),), is_broken=is_torn)
+        return state(
+            receipts=(_got(moment, client.id, *response),),
+            verb=_verb(moment, *response),
+            is_broken=is_torn,
+        )
     return state(is_idle=True)
