@@ -63,6 +63,7 @@ QToolButton#close-card { color: $muted; background: transparent; border: 1px sol
 QToolButton#close-card:hover, QToolButton#close-card:focus { color: $text; border-color: $accent; }
 #toolbar QToolButton, #play-bar QToolButton[tool="true"] { background: $surface; padding: 5px 9px; }
 #toolbar QToolButton:focus, #play-bar QToolButton[tool="true"]:focus { padding: 4px 8px; }
+#toolbar QToolButton#type-request { padding-left: 0; padding-right: 0; }
 #toolbar QToolButton:pressed { background: $accent_soft; }
 #toolbar QToolButton#search { color: $muted; }
 QFrame#switch { background: $surface; border: 1px solid $edge; border-radius: 9px; }

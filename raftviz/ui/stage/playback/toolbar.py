@@ -14,10 +14,13 @@ from raftviz.ui.base.widgets.card import GAP
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.stage.playback.state_buttons import SteadyButton
 
-_COMMANDS = ("home-page", "type-request", "crash-leader", "load", "rules")
+_COMMANDS = ("home-page", "request", "type-request", "crash-leader", "load", "rules")
 """The commands that have a plain button. None of them acts on the selection."""
 
 _SEARCH = "Search…"
+
+_MORE = "…"
+"""The text of the button beside *Write*, which lets the user choose the command and the server."""
 
 _SPACES = 120
 """The width in pixels of all gaps in the toolbar, and of the margins in the search field."""
@@ -35,7 +38,7 @@ class Toolbar(QFrame):
         actions = self._actions = context.actions
         buttons = self._buttons = {id_: action_button(actions[id_]) for id_ in _COMMANDS}
         partition = buttons["heal"] = SteadyButton(actions["partition"].iconText())
-        home, write, crash, network, rules = (buttons[id_] for id_ in _COMMANDS)
+        home, write, typed, crash, network, rules = (buttons[id_] for id_ in _COMMANDS)
         clock = tool_button("Clock", tip="Let the clock run from this position.")
         board = tool_button("Whiteboard", tip="Stop the clock, and continue move by move.")
         search = _SearchField()
@@ -43,11 +46,16 @@ class Toolbar(QFrame):
         switch = QFrame()
         switch.setObjectName("switch")
         row_layout(switch, clock, board, margins=0, spacing=0)
-        parts = home, switch, None, write, crash, partition, 12, network, rules, (search, 100)
-        row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=6)
+        writes = row_layout(None, write, typed, margins=0, spacing=1)
+        parts = home, switch, None, writes, crash, partition, 8, network, rules, (search, 100)
+        row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
         for button in buttons.values():
             button.setMinimumWidth(_LEAST_WIDTH)
-        self._of_cluster = switch, write, crash, partition, network
+        typed.setObjectName("type-request")
+        typed.setText(_MORE)
+        typed.setMinimumWidth(_LEAST_WIDTH // 2)
+        actions["type-request"].changed.connect(lambda: typed.setText(_MORE))
+        self._of_cluster = switch, write, typed, crash, partition, network
         for part in self._of_cluster:
             policy = part.sizePolicy()
             policy.setRetainSizeWhenHidden(True)

@@ -105,13 +105,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "type-request", "Write…", "Cluster", ("Shift+N",),
         "Type a command, such as “book Ann” or x=5, and choose the server that receives it.",
         lambda c: c.get(RequestController).toggle_field(), acts=(acts.Request,),
-        formerly=("Type a request", "Request"),
+        short="Write…", formerly=("Type a request", "Request"),
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
         "Let a client write to the server that the client believes to be the leader.",
         lambda c: c.get(RequestController).send_suggestion(),
-        acts=(acts.Request,), formerly=("Send a request",),
+        short="Write", acts=(acts.Request,), formerly=("Send a request",),
     ),
     action_command(
         acts.Request, ("request-to", "Write to the selected server", "Cluster"), "Shift+C",

@@ -1,4 +1,4 @@
-"""The field at the button *Write*, in which the user types a command and chooses a server."""
+"""The field of the command *Write…*, in which the user types a command and chooses a server."""
 
 import attrs
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, Signal
@@ -194,7 +194,7 @@ class RequestField(QFrame):
         self._place()
 
     def _place(self) -> None:
-        """Place the field at the button *Write*: below the toolbar, or above the play bar of a lesson."""
+        """Place the field at its button: below the toolbar, or above the play bar of a lesson."""
         width = max(
             self.minimumSizeHint().width(), _LETTERS * self.fontMetrics().averageCharWidth()
         )

@@ -75,3 +75,9 @@ def test_the_actions_are_hidden_while_a_page_covers_the_cluster(person: Person, 
     assert places() == {button: before[button] for button in staying}
     person.window.context.hide_panel(page)
     assert places() == before
+
+
+def test_write_sends_a_command_at_once(person: Person) -> None:
+    (write,) = (button for button in buttons(person) if button.text() == "Write")
+    write.click()
+    assert any(client.operation for client in person.state.clients.values())
