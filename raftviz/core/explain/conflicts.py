@@ -4,6 +4,7 @@ One mistake violates many properties, and a picture can make only one point. So 
 that breaks a promise. Notes tell what happened then, while entries and values are marked as they are now.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from itertools import takewhile
 
@@ -214,11 +215,24 @@ class _Conflict:
     def executed_twice(self) -> Harm:
         """Mark both entries of a command, and its value if a repetition changes it."""
         server, second = self.actor, _entry_at(self.actor, self.index)
-        if server is None or second is None:
-            return NO_HARM
+        return self._repetition(server, second) if server and second else NO_HARM
+
+    def _seat_too_many(self) -> Harm:
+        """Mark a booking that a violating server has executed twice, which shifts all later seats."""
+        for server in (self.hosts[it].server for it in sorted(self.violation.servers)):
+            seats, log = Counter(server.replica.values.values()), server.log
+            for passenger in (name for name in seats if seats[name] > 1):
+                applied = log.slice(1, server.last_applied)
+                own = [entry for entry in applied if passenger_of(entry.text) == passenger]
+                is_one_request = len({entry.command for entry in own}) == 1
+                if is_one_request and own[1:] and not log.snapshot_index:
+                    return self._repetition(server, own[-1])
+        return NO_HARM
+
+    def _repetition(self, server: Server, second: Entry) -> Harm:
         once, _ = self.moment.history.settings.options.blank.machine.execute(second.text)
         twice, _ = once.execute(second.text)
-        entries = server.log.slice(1, self.index)
+        entries = server.log.slice(1, second.index)
         places = [(server.id, entry.index) for entry in entries if entry.command == second.command]
         template = "{server} executed {entry} twice"
         template += ", so {passenger} has a seat too many." if passenger_of(second.text) else "."
@@ -326,19 +340,35 @@ class _Conflict:
         if wrong.passenger:  # Only a ticket for the same seat is in conflict with a ticket.
             tickets = (it for it in receipts_at(self.moment) if it.number < wrong.number)
             earlier = next((it for it in tickets if it.result == wrong.result), None)
+            if earlier is None and (cause := self._seat_too_many()):
+                return cause
         key = key_of_command(self.moment.history.settings.options.machine, wrong.command.text)
         write = earlier.entry if earlier else None
         if earlier and earlier.passenger:
             key = earlier.result
+        values = self._outdated_and_current(write, key)
+        if earlier and wrong.passenger:
+            values = self._sellers(earlier, wrong)
         return Harm(
             (earlier.contradicted, wrong.broken) if earlier else (wrong.broken,),
             self._one_copy(write) if write else frozenset(),
             servers=violation.servers,
-            values=self._outdated_and_current(write, key),
+            values=values,
             key=key,
             notes=tuple([(server, f"sent “{_short(wrong.text)}”") for server in violation.servers]),
             sentence=contradiction(wrong, earlier, self.moment.naming),
         )
+
+    def _sellers(self, *tickets: Receipt) -> frozenset[int]:
+        """Return for each ticket a server that has applied it, or none unless all tickets are applied."""
+        sellers = {
+            ticket.number: host.id
+            for host in sorted(self.hosts.values(), key=lambda it: type(it.server.role) is Leader)
+            for ticket in tickets
+            if host.status is not CRASHED
+            and host.server.replica.values.get(ticket.result) == passenger_of(ticket.command.text)
+        }
+        return frozenset(sellers.values() if len(sellers) == len(tickets) else ())
 
     def _outdated_and_current(self, write: Entry | None, key: str) -> frozenset[int]:
         """Return the violating servers that have not applied a write, and one server with the newer value."""
@@ -466,10 +496,17 @@ class _Conflict:
         return max(seats, key=lambda seat: (len(seat), seat), default=self._key_of(entry))
 
     def _differing_key(self, *servers: int) -> str:
-        """Return a key that the entries in conflict write, and whose value differs on two servers now."""
-        if any(self.hosts[server].status is CRASHED for server in servers):
+        """Return a key that the entries in conflict write, and whose value differs on two servers now.
+
+        Lag is no difference: both servers must have applied their entry, and both must have sold a seat.
+        """
+        hosts = [self.hosts[server] for server in servers]
+        if any(host.status is CRASHED or host.server.last_applied < self.index for host in hosts):
             return ""
-        first, second = (self.hosts[server].server.replica.values for server in servers)
+        first, second = (host.server.replica.values for host in hosts)
+        if self.moment.history.settings.options.machine == "seats":
+            seats = (seat for seat in first if seat in second and first[seat] != second[seat])
+            return min(seats, key=lambda seat: (len(seat), seat), default="")
         entries = filter(
             None, (_entry_at(server, self.index) for server in (self.witness, self.actor))
         )

@@ -182,6 +182,17 @@ def rival_receipts(moment: Moment) -> tuple[Receipt, ...]:
     return ()
 
 
+def tickets_for_one_seat(receipts: Iterable[Receipt]) -> tuple[Receipt, ...]:
+    """Return the first two tickets that give one seat to different passengers, if any."""
+    first_for: dict[str, Receipt] = {}
+    for receipt in receipts:
+        if receipt.passenger:
+            first = first_for.setdefault(receipt.result, receipt)
+            if first.passenger != receipt.passenger:
+                return first, receipt
+    return ()
+
+
 def _receipts_of(moment: Moment, client: Address) -> Iterator[Receipt]:
     for number in _changes(moment, client):
         if receipt := receipt_in(moment.branch, number):

@@ -5,6 +5,7 @@ from typing import Literal
 
 import attrs
 
+from raftviz.core.explain.receipts import receipts_at, tickets_for_one_seat
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.decisions import answering
@@ -14,6 +15,7 @@ from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDec
 from raftviz.core.sim.world import World
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.delay import GoalDelay, find_delay
+from raftviz.tools.consequences.double_sale import with_double_sale
 from raftviz.tools.consequences.future import Future, Scene, harms_of, play_scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
 from raftviz.tools.consequences.other_past import OtherPast, other_pasts
@@ -156,6 +158,12 @@ class _Teller:
         return self.of_harm(harmed) if harmed else None
 
     def of_harm(self, harmed: Future) -> Consequence | None:
+        """Tell a harm. If it lets two leaders sell one seat, play on until they have."""
+        longer = with_double_sale(harmed, self._decision.server.id)
+        found = self._beside_raft(longer, is_double_sale=True) if longer else None
+        return found or self._beside_raft(harmed)
+
+    def _beside_raft(self, harmed: Future, *, is_double_sale: bool = False) -> Consequence | None:
         """Return None if the same actions do harm with Raft's answer, too, for example because of a bug."""
         assert harmed.harm is not None
         rafts, (first, *later) = self._start.fork(), harmed.scenes
@@ -170,6 +178,10 @@ class _Teller:
         if rafts.harm is not None:
             return None
         yours, kept = result_text.of_harm(harmed.harm, self._decision, harmed.world, rafts.world)
+        if is_double_sale:
+            if tickets_for_one_seat(receipts_at(rafts.world.moment)):
+                return None
+            yours, kept = result_text.of_double_sale(harmed.harm, harmed.world, (yours, kept))
         if self._decision.name in (LEAD, STEP_DOWN):
             decided = self.after(self._decision.right).world
             kept += result_text.of_later_role(self._decision.server.id, decided, rafts.world)

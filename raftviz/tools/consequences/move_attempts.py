@@ -82,13 +82,23 @@ def has_rival(world: World) -> bool:
     )
 
 
-def _of_leader(world: World, leader: Host, me: int) -> Iterator[Attempt]:
-    server = leader.server
-    followers = {
+def commit_next_command(leader: int, me: int, future: Future) -> None:
+    """Let a leader copy a new command to a narrow majority, if it still has one."""
+    world, host = future.world, future.world.hosts[leader]
+    if leads(host) and (majority := _narrow_majority(world, host, _followers(world, host), me)):
+        _write(leader, majority, future)
+
+
+def _followers(world: World, leader: Host) -> set[int]:
+    return {
         other
         for other in reached(world, leader.id, needs_up=False) - {leader.id}
-        if world.hosts[other].server.current_term <= server.current_term
+        if world.hosts[other].server.current_term <= leader.server.current_term
     }
+
+
+def _of_leader(world: World, leader: Host, me: int) -> Iterator[Attempt]:
+    server, followers = leader.server, _followers(world, leader)
     confirmed = {
         other
         for other, index in server.as_leader.match_index.items()

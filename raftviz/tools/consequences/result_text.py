@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.harm_text import rival_words
-from raftviz.core.explain.receipts import receipt_for
+from raftviz.core.explain.receipts import receipt_for, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.decisions.decision import OpenDecision
@@ -53,6 +53,16 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
         f"but {name(later.id)} later executed {rival_words(new, old)}"
     )
     return f"As entry {harm.index}, {both}.", _AGREEMENT
+
+
+def of_double_sale(harm: Violation, yours: World, causes: tuple[str, str]) -> tuple[str, str]:
+    """Return the lines about two tickets for one seat. The lines about two leaders in a term stay as ``causes``."""
+    first, second = tickets_for_one_seat(receipts_at(yours.moment))
+    twice = f"{first.passenger} and {second.passenger} both get {first.result}."
+    once = "No seat is sold twice."
+    if harm.property is ELECTION_SAFETY:
+        return f"{causes[0]} {twice}", f"{causes[1]} {once}"
+    return twice, once
 
 
 def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]:

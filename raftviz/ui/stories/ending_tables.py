@@ -4,6 +4,7 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.harm import Harm
+from raftviz.core.explain.receipts import tickets_for_one_seat
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
 from raftviz.tools.consequences.consequence import Kind
@@ -33,7 +34,7 @@ def ending_tables(
     early = [_disk_table(run) if decision.name == SAVE else still_table(run) for run in runs]
     if _content(early[0]) == _content(early[1]):
         return titles, tables
-    return [f"Just after {run.branch.name}" for run in runs], early
+    return [f"Just after {run.branch.name}" for run in runs], _side_by_side(early)
 
 
 def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable]:
@@ -51,7 +52,9 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
     has_votes = has_same_logs and any(one.head.vote != other.head.vote for one, other in pairs)
     has_facts = len({row.facts for pair in pairs for row in pair}) > 1
     has_reads = any(receipt.entry is None for receipt in yours.harm.receipts)
-    has_machines = (has_reads or not yours.harm.tiles) and any(
+    # Tickets in two columns do not show that they are for one seat.
+    columns = {it.entry.index for it in tickets_for_one_seat(yours.receipts) if it.entry}
+    has_machines = (has_reads or len(columns) > 1 or not yours.harm.tiles) and any(
         table.is_machine_topic or table.has_sessions for table in (yours, rafts)
     )
     return [
@@ -75,16 +78,23 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
 
 
 def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) -> list[LogsTable]:
-    """Return both tables. If the first has wrong values, the table of Raft's ``run`` shows the same key."""
-    if not yours.harm.values:
-        return [yours, rafts]
-    state = attrs.evolve(stage_state(run.moment), harm=Harm(key=yours.harm.key))
-    hosts = state.cluster.hosts
-    rows = (replace(row, machine=machine_view(state, hosts[row.server])) for row in rafts.rows)
-    same = attrs.evolve(
-        rafts, rows=tuple(rows), machine_title=yours.machine_title, is_machine_topic=True
-    )
-    return [yours, same]
+    """Return both tables with the same seats. If a harm names a value, Raft's ``run`` shows it, too."""
+    if yours.machine_title and (yours.harm.values or yours.harm.key):
+        state = attrs.evolve(stage_state(run.moment), harm=Harm(key=yours.harm.key))
+        hosts = state.cluster.hosts
+        rows = (replace(row, machine=machine_view(state, hosts[row.server])) for row in rafts.rows)
+        rafts = attrs.evolve(
+            rafts,
+            rows=tuple(rows),
+            machine_title=yours.machine_title,
+            is_machine_topic=yours.is_machine_topic,
+        )
+    return _side_by_side([yours, rafts])
+
+
+def _side_by_side(tables: list[LogsTable]) -> list[LogsTable]:
+    machines = tuple(table.fullest_machine for table in tables)
+    return [attrs.evolve(table, compared_machines=machines) for table in tables]
 
 
 def _content(table: LogsTable) -> object:

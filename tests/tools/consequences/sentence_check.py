@@ -317,6 +317,20 @@ def has_two_leaders(run, term, leaders):
     return len(leaders) == 2 and all(has_won(run, leader, term) for leader in leaders)
 
 
+@says("<words> and <words> both get seat <number>")
+def share_a_seat(run, first, second, seat):
+    is_confirmed = run.confirmers(first) and run.confirmers(second)
+    owners = {server.replica.values.get(f"seat {seat}") for server in run.servers.values()}
+    return bool(is_confirmed) and first != second and {first, second} <= owners
+
+
+@says("No seat is sold twice")
+def sells_each_seat_once(run):
+    sales = {(ok.message.result, ok.target) for ok in run.sent(ClientResponse, ever=True)}
+    seats = [result for result, _ in sales if result.startswith("seat")]
+    return len(seats) == len({*seats})
+
+
 @says("You became a <words> only later")
 def has_later_role(run, role):
     return type(run.world.hosts[run.me].server.role).__name__.lower() == role.replace("-", "")

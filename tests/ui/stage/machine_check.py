@@ -61,9 +61,13 @@ def _state_faults(card, host, grid, effects):
                 for text in ((f"seat {seat}", name) if is_high else (f"{seat}: {name}",))
             ]
         else:
-            true = values or ["none"]
+            true = values
         older = len(true) - len(shown)
-        if not shown or ("…" in texts) != bool(older) or not all(map(_says, shown, true[older:])):
+        if (
+            bool(shown) != bool(true)
+            or ("…" in texts) != bool(older)
+            or not all(map(_says, shown, true[older:]))
+        ):
             yield "values", texts
 
 

@@ -5,11 +5,16 @@ from PySide6.QtCore import QSizeF
 from PySide6.QtGui import QFont
 
 from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.pieces import CapsuleLook
+from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.pieces import CapsuleLook, MachineLook
+from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stories.ending_tables import hall_tables, harm_tables
 from tests.core.sim.whiteboards import COMMITTED, board
+from tests.ui.fixed_typeface import FixedTypeface
 
 
 @pytest.mark.usefixtures("qapp")
@@ -65,3 +70,15 @@ def test_short_logs_get_low_cards_so_that_a_hall_sees_larger_text():
     pair = LogsSeries(tables, QSizeF(600, 360), Style.of(LIGHT, QFont()), fits_contents=True)
     tile = next(piece for piece in pair.pictures[0] if piece.entry)
     assert tile.box.h < 2 * tile.look.sizes[0]
+
+
+def test_equal_servers_show_the_same_seats_in_both_endings():
+    sale = 'request "book {}" to S1; copy S1 -> S2'.format
+    moves = f"elect S1 with S2; {sale('Ann')}; {sale('Bob')}; copy S1 -> S3"
+    runs = (board(it, "3 machine=seats") for it in (moves, f"{moves}; {sale('Cy')}"))
+    drawings = []
+    for table in harm_tables(*runs):
+        pieces = logs_pieces(table, grid_for(table, LogsRoom(600, 400)))
+        *_, last = (piece.look for piece in pieces if isinstance(piece.look, MachineLook))
+        drawings.append([*draw_look(last, Box(0, 0, 124, 40), LIGHT, FixedTypeface())])
+    assert drawings[0] == drawings[1] != []

@@ -189,7 +189,10 @@ class PointerCheck:
         pointer = read_pointer(link, self._lesson.servers)
         if self._is_crowded_out(pointer):
             return PointerWarning(line, f"{sentence}; the state machine has no room for this value")
-        if quotes_reworded_text(pointer):
+        # Earlier releases drew the seat of a harm even on servers that had not sold it.
+        table = self._window.stage.logs.table
+        is_harmed_key = table and pointer.words and pointer.words == table.harm.key
+        if is_harmed_key or quotes_reworded_text(pointer):
             advice = "raftviz may have reworded this text, so quote what the picture says now"
             return PointerWarning(line, f"{sentence}; {advice}")
         return LessonFault(line, sentence)

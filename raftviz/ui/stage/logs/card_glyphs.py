@@ -200,8 +200,9 @@ def _rooms(
 def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw the newest values that fit. An ellipsis stands for the others."""
     machine, size = look.machine, look.size
+    if machine.is_unknown:
+        yield typeface.in_box("unknown", box, size, theme.muted)
     if not machine.values:
-        yield typeface.in_box("unknown" if machine.is_unknown else "none", box, size, theme.muted)
         return
     dots = box._replace(w=typeface.width("…", size) + 0.5)
     room = box._replace(x=box.x + dots.w, w=box.w - dots.w)

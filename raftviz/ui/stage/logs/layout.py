@@ -23,6 +23,7 @@ from raftviz.ui.stage.logs.columns import (
     wanted_width,
 )
 from raftviz.ui.stage.logs.pieces import Ink
+from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
 _MOST_COLUMNS = 5_000_000
@@ -44,6 +45,7 @@ _ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _TWO_SEATS = 3.55, 2.6, 10.0, 9.0
+_AROUND_VALUE, _BEFORE_VALUES = 0.7, 1.3
 _LEAST_NOTE, _SHORT_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 11, 16, 26, 40
 
 _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
@@ -357,6 +359,9 @@ def grid_for(
     columns = columns_for(across, logs, span, shown, whole)
     size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
+    if machine and not (notes or needs):  # Older values get the room that the logs leave.
+        wanted = ceil(_values_width(table.fullest_machine) * small)
+        machine = max(machine, min(wanted, floor(end - shape.right - small)))
     if not has_notes:
         end = min(end, shape.right + machine)
     line = round(TEXT_LINE * small)
@@ -427,7 +432,8 @@ def grid_basis(table: LogsTable) -> object:
     focus = table.focus
     named = focus.entries, focus.check, focus.deletions, table.selected_check, table.counted_indexes
     rows = [row.head.label for row in table.rows], table.changes
-    parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
+    widths = _machine_width(table), _values_width(table.fullest_machine)
+    parts = widths, table.is_machine_topic, table.has_sessions, table.has_facts
     return (
         table.extent,
         named,
@@ -458,6 +464,22 @@ def _important_indexes(table: LogsTable, last: int) -> list[int]:
 
 def _machine_width(table: LogsTable) -> float:
     return _MACHINE if table.machine_title else 0
+
+
+@lru_cache(maxsize=16)
+def _values_width(machine: MachineView | None) -> float:
+    """Return the width in which a state machine folds no value, as a multiple of the text size.
+
+    The values of a map change often, so only their number counts. They stand in two lines.
+    """
+    values = machine.values if machine else ()
+    if values and values[0].seat:
+        texts = ((f"seat {value.seat}", f"{value.seat}: {value.text}") for value in values)
+        widths = (max(text_width(text, _LARGEST_PX) for text in pair) for pair in texts)
+        width = sum(widths) / _LARGEST_PX + _AROUND_VALUE * len(values)
+    else:
+        width = ceil(len(values) / 2) * (_COMMAND + _AROUND_VALUE)
+    return max(_MACHINE, width + _BEFORE_VALUES)
 
 
 def _end_widths(

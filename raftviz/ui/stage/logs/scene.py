@@ -79,15 +79,15 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     shape, places, rows = grid.shape, grid.places, []
     marks, box = tile_marks(table), grid.head(0)._replace(y=0)
     border = grid.card(0)._replace(y=-places.padding)
-    machines = [row.machine for row in table.rows if row.machine and row.machine.values]
-    sellers = [machine for machine in machines if machine.values[0].seat]
-    fullest = max(sellers, key=lambda machine: machine.count, default=None)
+    fullest = table.fullest_machine
+    if fullest and not fullest.values[0].seat:
+        fullest = None
     for at in places.visible:
         row = table.rows[at]
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
         frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small), box)]
         if row.machine and grid.machine:
-            ahead = fullest if fullest and 1 < row.machine.count < fullest.count else None
+            ahead = fullest if row.machine.count > 1 and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
         head = ScenePart(tuple, (tuple(frame),))
         body = ScenePart(body_pieces, (row.body, marks[at], shape))

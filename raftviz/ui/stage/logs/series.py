@@ -43,6 +43,7 @@ class LogsSeries:
                 key=lambda committed: (len(committed.conflicts), committed.last_index),
             ),
             is_machine_topic=any(table.is_machine_topic for table in tables),
+            compared_machines=tuple(table.fullest_machine for table in tables),
             has_facts=any(row.facts for table in tables for row in table.rows),
             receipts=tuple(receipt for table in tables for receipt in table.receipts),
         )

@@ -62,8 +62,6 @@ def repeat_wordings(index: int) -> tuple[str, str]:
 
 def value_text(moment: Moment, replica: Replica, key: str) -> str:
     """Return a value as its chip says it. Only a map needs the key."""
-    if key not in replica.values:
-        return for_display(f"no {key}"[:LONGEST_VALUE])
     text = replica.values[key]
     if moment.history.settings.options.machine not in MACHINE_TITLES:
         text = f"{key}={text}"

@@ -188,3 +188,15 @@ def test_the_seats_of_a_lagging_server_begin_with_the_same_seat_as_the_others():
     ]
     machines = shown(attrs.evolve(table, rows=tuple(rows)), looks.MachineLook)
     assert [fixed_texts(piece.look, 124, 40)[:2] for piece in machines] == [["…", "seat 2"]] * 3
+
+
+def test_an_empty_state_machine_has_no_text():
+    assert fixed_texts(looks.MachineLook(MachineView(), 12), 124, 40) == []
+
+
+def test_no_seat_is_folded_beside_free_room():
+    seats = tuple(ValueChip("Ann", seat=str(at)) for at in range(1, 5))
+    table = with_first_row(table_with(5, 4), machine=MachineView(seats, 4))
+    grid = grid_for(table, LogsRoom(1000, 800))
+    look = looks.MachineLook(table.rows[0].machine, grid.shape.small)
+    assert fixed_texts(look, *grid.machine[2:])[0] == "seat 1"

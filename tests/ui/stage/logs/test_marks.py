@@ -162,7 +162,6 @@ def test_the_column_of_the_values_is_as_wide_as_its_texts():
         texts = [part.text for part in parts if isinstance(part, Label)]
         assert texts == (
             [text for value in machine.values for text in (f"seat {value.seat}", value.text)]
-            or ["none"]
         )
 
 

@@ -144,4 +144,4 @@ def test_both_endings_show_the_value_in_conflict(person: Person, tmp_path: Path)
         ending.table.rows[0].machine.values[-1].text
         for ending in show.wrong_answer.player.story.endings
     ]
-    assert values == ["Cy", "free"]
+    assert values == ["Cy", "Ann"]

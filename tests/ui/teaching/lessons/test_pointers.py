@@ -282,3 +282,12 @@ def test_a_value_without_room_is_only_a_warning(window, lesson):
     writes += block("watch", "show: values")
     faults = check_pointers(window, lesson(writes + links(*(f"value:S1 {it}" for it in values))))
     assert {*map(type, faults)} == {PointerWarning}
+
+
+def test_a_pointer_at_what_a_state_machine_lacks_is_only_a_warning(window, lesson):
+    head = HEAD.replace("  request x=10\n", "").replace(
+        "seed:", "cluster: machine=seats reads=local\nseed:"
+    )
+    stale = "partition S3\nrequest book Bob to S1\nrun 90ms\nrequest get to S3\nrun 50ms"
+    body = block("do", stale) + links("value:S3 none", "value:S3 free", "value:S3 seat 1")
+    assert {*map(type, check_pointers(window, lesson(body, head)))} == {PointerWarning}

@@ -104,7 +104,7 @@ def shown_skips(state: StageState, host: Host) -> tuple[int, ...]:
 
 
 def machine_view(state: StageState, host: Host) -> MachineView | None:
-    """Return the end of a server's card. A crashed server has lost its state machine."""
+    """Return the values that a server has applied. A crashed server has lost its state machine."""
     if host.status is CRASHED:
         return None
     moment, server = state.moment, host.server
@@ -113,9 +113,8 @@ def machine_view(state: StageState, host: Host) -> MachineView | None:
     replica, key = server.replica, state.harm.key
     keys = _newest_keys(moment, replica, server.last_applied)
     has_seats = moment.history.settings.options.machine == "seats"
-    is_harmed = host.id in state.harm.values
-    is_bystander = has_seats and state.harm.values and not is_harmed
-    if key and (key in replica.values or not is_bystander):
+    is_harmed = _has_harmed_value(state, server)
+    if key and key in replica.values:
         keys = [*[other for other in keys if other != key], key]
         if has_seats:
             keys.sort(key=lambda seat: (len(seat), seat))
@@ -123,14 +122,20 @@ def machine_view(state: StageState, host: Host) -> MachineView | None:
     for name in keys:
         text, seat = value_text(moment, replica, name), ""
         if has_seats:
-            text = text if name in replica.values else "free"
             seat = for_display(name.removeprefix("seat "))
         is_named = name == key if key else kept.has(("value", host.id, name))
         chips.append(ValueChip(text, is_harmed and key in ("", name), seat, is_named))
-    if is_harmed and not chips:
-        chips = [ValueChip("none", is_harmed=True)]
-    count = len(replica.values) + len(chips) - sum(name in replica.values for name in keys)
-    return MachineView(tuple(chips), count)
+    return MachineView(tuple(chips), len(replica.values))
+
+
+def _has_harmed_value(state: StageState, server: Server) -> bool:
+    """Return whether a server's value is part of the harm. It is not if its rival has yet to apply one."""
+    harm = state.harm
+    if server.id not in harm.values:
+        return False
+    rivals = (state.moment.state.hosts[other].server for other in harm.values)
+    lagging = (rival.replica.values for rival in rivals if rival.last_applied < server.last_applied)
+    return all(harm.key in values if harm.key else values for values in lagging)
 
 
 def shows_sessions(state: StageState) -> bool:

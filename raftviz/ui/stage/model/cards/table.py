@@ -140,6 +140,8 @@ class LogsTable:
     you: int = 0
     machine_title: str = ""
     """The heading of the state machines, or "" if the cards do not show them."""
+    compared_machines: tuple[MachineView | None, ...] = ()
+    """The state machines of all pictures that stand side by side, and so must show the same seats."""
     is_machine_topic: bool = False
     has_chosen_machine: bool = False
     """Whether the run has another state machine than the usual map, which may thus be its topic."""
@@ -170,6 +172,13 @@ class LogsTable:
     def last_index(self) -> int:
         """The last index of the longest log."""
         return self.extent.last_index
+
+    @property
+    def fullest_machine(self) -> MachineView | None:
+        """The state machine with the most values, if any has one."""
+        machines = self.compared_machines or [row.machine for row in self.rows]
+        filled = [machine for machine in machines if machine and machine.values]
+        return max(filled, key=lambda machine: machine.count, default=None)
 
     @property
     def harmed_indexes(self) -> tuple[int, ...]:

@@ -1,0 +1,73 @@
+"""The endings of all stored verdicts and of lessons show their harm. A campaign plays all lessons."""
+
+import re
+
+import pytest
+
+from tests.course import shipped_lessons
+from tests.random_runs import runs
+from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verdicts
+
+pytestmark = pytest.mark.slow
+
+DOUBLE_SALES = "split-votes, step 5, answer 1", "changing-members, step 4, answer 3"
+
+
+@pytest.fixture(scope="module")
+def endings():
+    lessons = shipped_lessons()
+    few = [it for it in lessons if it.name in ("split-votes", "changing-members")]
+    stories = *stories_of_verdicts(), *stories_of_lessons(runs(few, lessons))
+    return {name: story.endings for name, story in stories}
+
+
+def seats(table):
+    return [seat for row in table.rows if row.machine for seat in row.machine.values if seat.seat]
+
+
+def saying(pattern, endings):
+    """Return the name, the harmed table and the named passengers of each ending with these words."""
+    found = [
+        (name, yours.table, match.groups())
+        for name, (yours, _) in endings.items()
+        if (match := re.search(pattern, yours.text))
+    ]
+    assert found
+    return found
+
+
+def test_each_seat_has_a_passenger(endings):
+    for name, pair in endings.items():
+        assert all(seat.text.istitle() for side in pair for seat in seats(side.table)), name
+
+
+def test_a_red_seat_has_another_passenger_elsewhere_or_is_a_second_one(endings):
+    for name, (yours, _) in endings.items():
+        shown = seats(yours.table)
+        for red in (seat for seat in shown if seat.is_harmed):
+            assert any((it.seat == red.seat) != (it.text == red.text) for it in shown), name
+
+
+def test_a_lost_ticket_is_torn(endings):
+    for name, table, (passenger,) in saying(r"(\w+) loses \w+ ticket", endings):
+        tickets = *table.receipts, *table.harm.receipts
+        assert any(it.passenger == passenger and it.is_broken for it in tickets), name
+
+
+def test_a_seat_that_is_sold_twice_has_two_tickets(endings):
+    for name, table, pair in saying(r"(\w+) and (\w+) (?:both get|get the same) seat", endings):
+        first, second = (it.result for it in table.receipts if it.passenger in pair)
+        assert first == second, name
+
+
+def test_a_booking_that_runs_twice_has_two_red_entries(endings):
+    for name, table, (passenger,) in saying(r"(\w+) gets two seats", endings):
+        entries = ((row.server, entry) for row in table.rows for entry in row.body.log)
+        red = [it.text for server, it in entries if (server, it.index) in table.harm.tiles]
+        assert red == [f"book {passenger}"] * 2, name
+
+
+@pytest.mark.parametrize("name", DOUBLE_SALES)
+def test_two_leaders_play_on_until_both_have_sold_a_seat(endings, name):
+    sold = [[it.result for it in side.table.receipts].count("seat 2") for side in endings[name]]
+    assert sold == [2, 1]
