@@ -19,6 +19,7 @@ from raftviz.core.explain.receipts import (
     receipt_in,
     receipt_words,
     receipts_at,
+    tickets_for_one_seat,
 )
 from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
@@ -176,10 +177,14 @@ class _Conflict:
         sentence = harm.sentence
         if twins:
             sentence = contradiction(twins[0], loss.receipts[0], self.moment.naming)
+        receipts = (*loss.receipts, *twins)
+        if key and not receipts:  # Later entries can have sold the seat twice.
+            tickets = (it for it in receipts_at(self.moment) if it.result == key)
+            receipts = tuple([ticket.broken for ticket in tickets_for_one_seat(tickets)])
         return attrs.evolve(
             loss,
             sentence=sentence,
-            receipts=(*loss.receipts, *twins),
+            receipts=receipts,
             tiles=harm.tiles | loss.tiles,
             notes=harm.notes,
             values=values,

@@ -56,7 +56,7 @@ def test_a_lost_ticket_is_torn(endings):
 
 def test_a_seat_that_is_sold_twice_has_two_tickets(endings):
     for name, table, pair in saying(r"(\w+) and (\w+) (?:both get|get the same) seat", endings):
-        first, second = (it.result for it in table.receipts if it.passenger in pair)
+        first, second = (it.result for it in table.harm.receipts if it.passenger in pair)
         assert first == second, name
 
 

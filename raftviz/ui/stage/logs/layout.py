@@ -471,6 +471,7 @@ def _values_width(machine: MachineView | None) -> float:
     """Return the width in which a state machine folds no value, as a multiple of the text size.
 
     The values of a map change often, so only their number counts. They stand in two lines.
+    Up to two values get no further room, so the result is then 0.
     """
     values = machine.values if machine else ()
     if values and values[0].seat:
@@ -479,7 +480,7 @@ def _values_width(machine: MachineView | None) -> float:
         width = sum(widths) / _LARGEST_PX + _AROUND_VALUE * len(values)
     else:
         width = ceil(len(values) / 2) * (_COMMAND + _AROUND_VALUE)
-    return max(_MACHINE, width + _BEFORE_VALUES)
+    return width + _BEFORE_VALUES if values[2:] else 0
 
 
 def _end_widths(
