@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verdicts
@@ -71,3 +72,10 @@ def test_a_booking_that_runs_twice_has_two_red_entries(endings):
 def test_two_leaders_play_on_until_both_have_sold_a_seat(endings, name):
     sold = [[it.result for it in side.table.receipts].count("seat 2") for side in endings[name]]
     assert sold == [2, 1]
+
+
+@pytest.mark.parametrize("width", [300, 420])
+def test_two_tickets_for_one_seat_have_wide_columns_in_a_narrow_ending(endings, width):
+    table = endings[DOUBLE_SALES[1]][0].table
+    shape = grid_for(table, LogsRoom(width, 500, prefers_entries=True, has_narrow_ends=True)).shape
+    assert min(shape.column_of(it.entry.index).w for it in table.harm.receipts) >= 4 * shape.small

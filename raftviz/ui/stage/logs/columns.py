@@ -83,6 +83,8 @@ def columns_for(
     kept, mark = {}, _marked_width(room, wanted, marked, free)
     for index in filter(wanted.__contains__, marked):
         spare = free - (len(wanted) - 1) * _THINNEST * room.size
+        if index != marked[-1] and marked[-1] in wanted:  # Two marked columns share this room.
+            spare = (spare + _THINNEST * room.size) / 2
         if spare > _THINNEST * room.size:
             kept[index] = min(max(wanted.pop(index), mark), spare)
             free -= kept[index]
@@ -132,10 +134,11 @@ def shown_indexes(
     conflicts: tuple[int, ...],
     important: list[int],
     named: tuple[int, ...] = (),
+    marked: tuple[int, ...] = (),
 ) -> range | tuple[int, ...]:
     """Return the indexes that have a column: ``named`` ones, ``conflicts``, ``important`` ones, the newest.
 
-    If there is no room for all of these, the first ones stay.
+    If there is no room for all of these, the first ones stay. Two ``marked`` columns keep room for their receipts.
     """
     size, count = room.size, room.capacity
     narrow, tight, everything = _THINNEST * size, room.tight, range(1, last + 1)
@@ -147,8 +150,9 @@ def shown_indexes(
     if first > last - count:
         return range(max(1, last - count + 1), last + 1)
     # As in the figures of the paper, narrow tiles show only their terms.
-    if conflicts and _width(room, range(first, last + 1), narrow, last) <= room.width:
-        return everything if last * narrow <= room.width else range(first, last + 1)
+    rest = room.width - (len(marked) * (_MARKED - _THINNEST) * size if marked[1:] else 0)
+    if conflicts and _width(room, range(first, last + 1), narrow, last) <= rest:
+        return everything if last * narrow <= rest else range(first, last + 1)
     chosen: set[int] = set()
     for index in wanted:
         if not chosen or _width(room, chosen | {index}, narrow, last) <= room.width:

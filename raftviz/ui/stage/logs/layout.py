@@ -45,7 +45,7 @@ _ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _TWO_SEATS = 3.55, 2.6, 10.0, 9.0
-_AROUND_VALUE, _BEFORE_VALUES = 0.7, 1.3
+_AROUND_VALUE, _BEFORE_VALUES, _TORN_TICKET = 0.7, 1.3, 4.1
 _LEAST_NOTE, _SHORT_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 11, 16, 26, 40
 
 _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
@@ -345,23 +345,23 @@ def grid_for(
     across = ColumnRoom(
         left, free, small, fold, tight, term, unused, _harm_width(table, places, small), changes
     )
+    logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
         important, conflicts = (
             _important_indexes(table, last),
             committed.conflicts + extent.conflicts,
         )
-        shown = shown_indexes(across, last, conflicts, important, asked + table.named_indexes)
+        shown = shown_indexes(
+            across, last, conflicts, important, asked + table.named_indexes, whole
+        )
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
-    logs, whole = _column_contents(table)
     columns = columns_for(across, logs, span, shown, whole)
     size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
-    if machine and not (notes or needs):  # Older values get the room that the logs leave.
-        wanted = ceil(_values_width(table.fullest_machine) * small)
-        machine = max(machine, min(wanted, floor(end - shape.right - small)))
+    machine = machine if notes or needs else _widened(machine, table, end - shape.right, small)
     if not has_notes:
         end = min(end, shape.right + machine)
     line = round(TEXT_LINE * small)
@@ -466,6 +466,13 @@ def _machine_width(table: LogsTable) -> float:
     return _MACHINE if table.machine_title else 0
 
 
+def _widened(machine: int, table: LogsTable, free: float, size: int) -> int:
+    """Return the width of the state machine, whose older values get the room that the logs leave."""
+    if not machine:
+        return 0
+    return max(machine, min(ceil(_values_width(table.fullest_machine) * size), floor(free - size)))
+
+
 @lru_cache(maxsize=16)
 def _values_width(machine: MachineView | None) -> float:
     """Return the width in which a state machine folds no value, as a multiple of the text size.
@@ -504,7 +511,11 @@ def _end_widths(
             machine = 0
     elif room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
         machine = round(_TWO_SEATS * size)
-    if free - machine < column:
+    # Torn tickets need their columns, and the folds before them, more than the seats need room.
+    torn = {
+        it.entry.index for it in table.harm.receipts if it.entry and it.passenger and it.is_broken
+    }
+    if free - machine < max(column, len(torn) * (_TORN_TICKET + FOLD) * size):
         machine = 0
     free -= machine
     if room.needs and room.needs.note:
