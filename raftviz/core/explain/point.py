@@ -92,6 +92,8 @@ def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") ->
         point = attrs.evolve(point, subject=_with_named(point, cursor.moment))
     else:
         point = event_point(explained, cursor.violations)
+        if cursor.tells_news:
+            point = attrs.evolve(point, subject=_only_named(point))
     argument = point.subject.argument or shown_majorities(cursor.moment)
     return attrs.evolve(point, subject=replace(point.subject, argument=argument))
 
@@ -256,6 +258,18 @@ def _caption_point(
 
 
 # Find the things that the sentence names
+
+
+def _only_named(point: StagePoint) -> SentenceSubject:
+    """Limit the outlines to what the sentence names. A reported mistake keeps the marks of its report."""
+    subject, phrase = point.subject, point.phrase
+    if subject.argument or (point.explained and blamed_event(point.explained) is not None):
+        return subject
+    if not {*subject.actors} <= phrase.servers | phrase.clients:
+        # A sentence about a response can name only its sender.
+        names_other = len(phrase.servers) == 1 and min(subject.actors) > 0
+        subject = replace(subject, actors=(*phrase.servers,)) if names_other else subject.unmarked()
+    return replace(subject, named_indexes=frozenset(phrase.entries))
 
 
 def _with_named(point: StagePoint, moment: Moment) -> SentenceSubject:

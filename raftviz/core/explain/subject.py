@@ -36,6 +36,8 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """The two groups of servers that the sentence argues with."""
     is_outlined: bool = True
     """Whether the actors and entries have the dark outline. The stage keeps them in view even without it."""
+    named_indexes: frozenset[int] | None = None
+    """In free play, the indexes that the sentence names. Entries at other indexes have no outline."""
 
     def shown_at(self, moment: Moment) -> "SentenceSubject":
         """Return the subject for the picture of a moment. The outlines end when time passes after its event."""

@@ -16,7 +16,13 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
-from raftviz.core.session.news import MOST_EVENTS_A_STEP, is_news, moments_ahead, told_news
+from raftviz.core.session.news import (
+    MOST_EVENTS_A_STEP,
+    is_news,
+    moments_ahead,
+    newest_news,
+    told_news,
+)
 from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
 from raftviz.core.session.stop_context import StopContext
@@ -140,11 +146,21 @@ class HistoryCursor:
         self._rests_at = None
 
     @property
+    def tells_news(self) -> bool:
+        """Whether the user explores a run with a clock freely, so that a pause tells the newest news."""
+        secrecy, staging = self.spoilers.secrecy, self.staging
+        has_author = staging.is_lesson or staging.is_slide or self.spoilers.of_lesson
+        has_question = secrecy.viewpoint or secrecy.shows_only_facts
+        return not (has_author or has_question or self.is_on_whiteboard)
+
+    @property
     def told_moment(self) -> Moment:
         """The moment after the event that the sentence below the stage tells while playback is paused."""
         if self.is_on_event:
             tells_cause = self.has_passed_events and not self.is_violation(self.count - 1)
             return told_news(self.moment) if tells_cause else self.moment
+        if self.tells_news:
+            return newest_news(self.moment, self.milestones)
         return self.milestones.told_moment(self.moment)
 
     @property

@@ -171,10 +171,16 @@ class Milestones:
 
     def told(self, branch: Branch, count: int) -> Milestone | None:
         """Return the milestone that the sentence tells after ``count`` events, or None if there is none."""
-        told = self._indexes.of(branch, count).told
-        at = bisect_left(told, count, key=_number)
+        return self._last_of(self._indexes.of(branch, count).told, branch, count)
+
+    def newest(self, branch: Branch, count: int) -> Milestone | None:
+        """Return the last milestone among the first ``count`` events, even if playback does not tell it."""
+        return self._last_of(self._indexes.of(branch, count).all, branch, count)
+
+    def _last_of(self, found: list[Milestone], branch: Branch, count: int) -> Milestone | None:
+        at = bisect_left(found, count, key=_number)
         return max(
-            [*self._violations(branch, count), *told[max(0, at - 1) : at]],
+            [*self._violations(branch, count), *found[max(0, at - 1) : at]],
             key=_number,
             default=None,
         )

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.core.properties.time_limits import max_election_us
-from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import milestone_at
+from raftviz.core.session.milestone_index import Milestones, moment_after
+from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.steps import before_write, is_step
 from raftviz.core.sim.actions.types import Drop, Wake
@@ -29,6 +29,7 @@ from raftviz.raft.messages import (
     AppendEntriesResponse,
     ClientRequest,
 )
+from raftviz.raft.reasons import SEND_HEARTBEAT
 from raftviz.raft.server import Leader, Server
 
 MOST_EVENTS_A_STEP = 5_000
@@ -36,6 +37,9 @@ MOST_EVENTS_A_STEP = 5_000
 
 _QUIET_ELECTIONS = 4
 """A cluster is quiet if it has no news for the time of this number of elections."""
+
+_SEARCHED_EVENTS = 100
+"""A quiet period can be very long. So news is searched only among this number of events at both its ends."""
 
 
 def is_news(moment: Moment) -> bool:
@@ -66,6 +70,26 @@ def told_news(moment: Moment) -> Moment:
         if is_notable(branch[number]) or not isinstance(branch[number].event, Wrote)
     )
     return moment_after(moment, max(worth_telling, key=rank, default=last.cause) + 1)
+
+
+def newest_news(moment: Moment, milestones: Milestones) -> Moment:
+    """Return the moment after the newest news.
+
+    A heartbeat counts only when it has changed something. A violation stays until the next milestone.
+    """
+    branch, count = moment.branch, moment.count
+    milestone = milestones.newest(branch, count)
+    known = milestone.number + 1 if milestone else 0
+    if milestone and milestone.kind is MilestoneKind.VIOLATION:
+        return moment_after(moment, known)
+    # The actions at time 0 only prepare the run.
+    later = range(max(known, branch.count_at(0)) + 1, count + 1)
+    for position in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
+        step = moment_after(moment, position)
+        if not branch[position - 1].has(SEND_HEARTBEAT) and is_news(step):
+            # A milestone is visible at once, although its step waits for the disk.
+            return moment_after(moment, max(known, told_news(step).count))
+    return moment_after(moment, known)
 
 
 def age_us(told: Moment, shown: Moment) -> int:

@@ -12,7 +12,7 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
-from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION, Reason
+from raftviz.raft.reasons import FOLLOWER_COMMITS, LEADER_COMMITS, WIN_ELECTION, Reason
 
 
 def step_to(session: Session, reason: Reason) -> None:
@@ -93,7 +93,7 @@ def test_pausing_the_session_explains_the_last_event_that_matters() -> None:
     held.follow(session, 0.5)
     session.playback.playing = False
     assert held.follow(session, 0.6)
-    assert LEADER_COMMITS in [because.reason for because in held.moment(session).last.because]
+    assert FOLLOWER_COMMITS in [because.reason for because in held.moment(session).last.because]
 
 
 def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None:

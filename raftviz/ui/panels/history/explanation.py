@@ -59,6 +59,8 @@ class Explanation(IndexedView[CausalityIndex]):
         self.page: ExplanationPage | None = None
         self.shows_rule = False
         """Whether an event has its rule and its steps. The explanation then follows the displayed time."""
+        self.caption = -1, ""
+        """The event of the caption, and the whole text if the caption has no room for it."""
         self.theme = LIGHT
         self._shown: tuple[object, ...] = ()
         self._added: Counter[object] = Counter()
@@ -124,7 +126,7 @@ class Explanation(IndexedView[CausalityIndex]):
     def _current_moment(self, session: Session) -> Moment:
         before, moment = self._moment, super()._current_moment(session)
         if before and moment.history is before.history and moment.branch is not before.branch:
-            shared = moment.branch.shared_with(before.branch)
+            shared, self.caption = moment.branch.shared_with(before.branch), (-1, "")
             self.walk = self.walk.without_missing(lambda subject: _is_before(subject, shared))
         is_outdated = before and self.page and _is_outdated(self.page.event, before, moment)
         if is_outdated or session.playback.playing:
@@ -132,7 +134,7 @@ class Explanation(IndexedView[CausalityIndex]):
         return moment
 
     def _reset(self) -> None:
-        self.walk = NavigationHistory()
+        self.walk, self.caption = NavigationHistory(), (-1, "")
 
     def _read(self, moment: Moment) -> None:
         """Read the causes of events only while they are shown."""
@@ -204,8 +206,10 @@ class Explanation(IndexedView[CausalityIndex]):
             (_RULE, "Rule and steps", bool(rule) and not self.shows_rule),
             (_LIKELY, "How likely was this?", self._win is not None),
         )
+        event, caption = self.caption
         paragraphs = (
             f"<b>{with_words(str(page.title))}</b>",
+            with_words(caption) if event == page.event else "",
             *([rule] if rule and self.shows_rule else map(_reason_html, page.reasons)),
             page.about and f"<small>{escape(str(page.about))}</small>",
             " · ".join(f'<a href="{link}">{text}</a>' for link, text, can in offers if can),

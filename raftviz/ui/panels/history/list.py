@@ -84,7 +84,7 @@ class _RowDelegate(QStyledItemDelegate):
             return theme.accent
         if row.kind is Kind.HEADING or (row.is_line and at > self._view.present_row):
             return theme.muted
-        return theme.broken if row.is_violation and row.kind is Kind.EVENT else theme.text
+        return theme.broken if row.is_violation and row.kind is not Kind.MOVE else theme.text
 
 
 class HistoryList(QListWidget):

@@ -31,7 +31,8 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.history.branch_controller import BranchController
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.list import HistoryList
-from raftviz.ui.panels.history.rows import Kind, Row, history_rows, mark_rows, move_rows
+from raftviz.ui.panels.history.rows import Kind, Row, history_rows, mark_rows, move_rows, with_news
+from raftviz.ui.stage.caption.widget import Caption
 
 EMPTY = "Nothing has happened yet. Press Space to play. Elections, writes and failures then appear here."
 
@@ -96,6 +97,7 @@ class HistoryView(View):
         self._controller.playback_changed.connect(self._follow_playback)
         self._controller.selection_changed.connect(self._share_column)
         self._controller.explained_moment_changed.connect(self._explain_rule)
+        self._controller.explained_moment_changed.connect(self._follow_caption)
         context.arrangement.changed.connect(self._show_heading)
         context.arrangement.changed.connect(self._follow_step)
         self._follow_step()
@@ -129,6 +131,8 @@ class HistoryView(View):
         """Pause, and explain an item, such as an event, a message, a log entry or a field."""
         self._controller.pause()
         self._selected_before = self._controller.selected
+        told = explained_count(self._controller.explained_moment) - 1
+        self.explanation.caption = told, self._context.get(Caption).text_without_room
         self.explanation.look_at(thing)
         self._context.modes.enter(self._open, has_hint=True)
 
@@ -225,7 +229,12 @@ class HistoryView(View):
 
     def _show_rows(self) -> None:
         """Show the rows, with the explanation below the line of its event, or where this line would be."""
-        rows, count, open_row = self._rows, self._controller.session.count, -1
+        session = self._controller.session
+        rows, count, open_row = self._rows, session.count, -1
+        if session.tells_news and not session.playback.playing and self._told is not None:
+            point = self._controller.point
+            rows = with_news(rows, point)
+            count = point.explained.count if point.explained else count
         if self.explanation.label.accessibleName():
             page = self.explanation.page
             number = count - 1 if page is None else page.event
@@ -258,6 +267,12 @@ class HistoryView(View):
             self._most, self._followed = MOST_LINES, None
             self.explanation.turn(-self.explanation.walk.place)
         self._explain_rule()
+        self._follow_caption()
+
+    def _follow_caption(self) -> None:
+        """Mark the event of the caption. A pause can change this event, although the time stays."""
+        if self._is_seen:
+            self.show_session(self._controller.session)
 
     # Act on a row
 

@@ -11,10 +11,12 @@ from raftviz.core.explain.branch_titles import action_words, branch_title
 from raftviz.core.explain.chronicle import ChronicleLine
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.moves.titles import played_title
+from raftviz.core.explain.point import StagePoint
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
+from raftviz.system.wide_text import SENTENCE_END
 
 
 class Kind(Enum):
@@ -22,6 +24,7 @@ class Kind(Enum):
 
     EVENT = auto()  # the key of the lines that are folded into it
     MOVE = auto()  # the number of the event that explains the move best
+    NEWS = auto()
     EARLIER = auto()
     BOOKMARK = auto()  # the bookmark
     FORK = auto()  # the other branch
@@ -50,7 +53,7 @@ class Row:
     @property
     def is_line(self) -> bool:
         """Whether the row tells what has happened, so that it can be opened."""
-        return self.kind in (Kind.EVENT, Kind.MOVE)
+        return self.kind in (Kind.EVENT, Kind.MOVE, Kind.NEWS)
 
 
 def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
@@ -133,6 +136,26 @@ def history_rows(
         if row.term != term:
             rows[at] = attrs.evolve(row, term=term)
     return rows
+
+
+def with_news(rows: list[Row], point: StagePoint) -> list[Row]:
+    """Add a line for the event of the caption, if the chronicle omits or folds this event."""
+    moment, headline = point.explained, point.headline
+    if moment is None or moment.last is None or not headline.sentence:
+        return rows
+    number = moment.count - 1
+    if any(row.is_line and row.number == number for row in rows):
+        return rows
+    at = bisect_right(rows, number, key=lambda row: row.number)
+    news = Row(
+        Kind.NEWS,
+        SENTENCE_END.split(headline.sentence)[0],
+        number,
+        margin=moment.history.times.number(moment.last.time_us, 0),
+        term=rows[at - 1].term if at else 0,
+        is_violation=headline.is_violation,
+    )
+    return [*rows[:at], news, *rows[at:]]
 
 
 def _event_row(line: ChronicleLine, time: str) -> Row:

@@ -13,9 +13,6 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 
-_SMALLER = (1.0, 0.92, 0.85)
-"""The text sizes to try before steps are omitted. 1 is the usual size."""
-
 _Texts = tuple[str, str, str, str]
 """The first steps, the step that matters most, the later steps, and the result."""
 
@@ -73,8 +70,8 @@ class DecisionLine(QWidget):
 
         ``below`` is the empty space below the text, in pixels.
         """
-        for texts, factor in _choices(decision):
-            fonts = [changed_font(usual, factor, bold=bool(at % 2)) for at in range(len(texts))]
+        for texts in _choices(decision):
+            fonts = [changed_font(usual, 1, bold=bool(at % 2)) for at in range(len(texts))]
             widths = (
                 QFontMetrics(font, self).horizontalAdvance(text) + 1
                 for font, text in zip(fonts, texts, strict=True)
@@ -94,7 +91,7 @@ class DecisionLine(QWidget):
         self.hide()
 
 
-def _choices(decision: Decision | None) -> Iterator[tuple[_Texts, float]]:
+def _choices(decision: Decision | None) -> Iterator[_Texts]:
     """Yield ways to show a decision, the best one first. The step that matters most is never omitted."""
     steps = decision.main_steps if decision is not None else []
     if decision is None or not steps:
@@ -113,9 +110,7 @@ def _choices(decision: Decision | None) -> Iterator[tuple[_Texts, float]]:
             return head, steps[at].text, tail, result
         return head + steps[at].text, "", tail, result
 
-    for factor in _SMALLER:
-        yield texts(0, len(steps)), factor
-    for first in range(1, at + 1):
-        yield texts(first, len(steps)), _SMALLER[-1]
+    for first in range(at + 1):
+        yield texts(first, len(steps))
     for end in range(len(steps) - 1, at, -1):
-        yield texts(at, end), _SMALLER[-1]
+        yield texts(at, end)

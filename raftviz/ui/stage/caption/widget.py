@@ -32,11 +32,11 @@ from raftviz.ui.stage.caption.decision_line import DecisionLine
 _SCALE = 1.3
 """The text size of the sentence, as a factor of the normal text size in the window."""
 
-_STEPS_SCALE = 0.82
+_STEPS_SCALE = 0.77
 """The text size of the steps, as a factor of the size of the sentence."""
 
 _LINES = 2.5
-"""The height of the texts, in lines of the sentence. The steps fit below two lines of smaller text."""
+"""The height of the texts, in lines of the sentence. The steps fit only below a single line."""
 
 _LEAST_HEIGHT = 64
 """The height in pixels at the normal text size."""
@@ -45,15 +45,14 @@ _SIDE, _TOP, _GAP = 16, 4, 14
 """The space in pixels beside the texts, above and below them, and before “Why?”."""
 
 _SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
-"""The text sizes to try if a sentence does not fit. 1 is the usual size."""
+"""The text sizes to try if a sentence does not fit, and “Why?” cannot show it. 1 is the usual size."""
 
 
 class _Sentence(GlossaryLabel):
-    """A label that uses a smaller text size if a sentence does not fit.
+    """A label that shortens a sentence if it fits in none of the text sizes ``factors``."""
 
-    If the smallest text is still too large, the sentence is shortened.
-    """
-
+    factors: tuple[float, ...] = (1.0,)
+    shown_text = ""
     _text = ""
     _factor = 1.0
     """The current text size. 1 is the usual size."""
@@ -78,14 +77,17 @@ class _Sentence(GlossaryLabel):
 
     def _fit(self) -> None:
         text, usual = self._text, self.usual_font()
-        fitting = (factor for factor in _SMALLER if self._fits(text, changed_font(usual, factor)))
-        factor = next(fitting, _SMALLER[-1])
+        fitting = (
+            factor for factor in self.factors if self._fits(text, changed_font(usual, factor))
+        )
+        factor = next(fitting, self.factors[-1])
         font = changed_font(usual, factor)
         if factor != self._factor:
             self._is_fitting, self._factor = True, factor
             self.setFont(font)
             self._is_fitting = False
-        self.say(shortened_to_fit(text, lambda start: self._fits(start, font), " …"))
+        self.shown_text = shortened_to_fit(text, lambda start: self._fits(start, font), " …")
+        self.say(self.shown_text)
 
     def _fits(self, text: str, font: QFont) -> bool:
         return self._height(text, font, self.width()) <= self.height()
@@ -97,7 +99,9 @@ class _Sentence(GlossaryLabel):
     def height_in(self, text: str, width: int, room: int) -> int | None:
         """Return the height of a text in the largest size that fits into ``room``, or None."""
         usual = self.usual_font()
-        heights = (self._height(text, changed_font(usual, factor), width) for factor in _SMALLER)
+        heights = (
+            self._height(text, changed_font(usual, factor), width) for factor in self.factors
+        )
         return next((height for height in heights if height <= room), None)
 
     @guarded
@@ -233,6 +237,16 @@ class Caption(QFrame):
         """The whole sentence about the event, even if the caption has shortened it."""
         return self._event_text
 
+    @property
+    def _whole_text(self) -> str:
+        return f"{self._event_text} {self._silence}".rstrip()
+
+    @property
+    def text_without_room(self) -> str:
+        """The whole text about the event if the caption shows only its beginning. Otherwise, an empty text."""
+        is_cut = self.isVisible() and self._told and self._sentence.shown_text != self._whole_text
+        return self._whole_text if is_cut else ""
+
     def show_hint(self, text: str) -> None:
         """Show a hint instead of the steps. An empty text removes the hint."""
         self.hint.setText(text)
@@ -272,7 +286,9 @@ class Caption(QFrame):
 
     def _arrange(self) -> None:
         """Show the sentence and the steps. If there is no room for both, show only the sentence."""
-        text = f"{self._event_text} {self._silence}".rstrip()
+        text = self._whole_text
+        offers_rest = self._why.text() and not (self._why.isHidden() or self._has_caption)
+        self._sentence.factors = (1.0,) if offers_rest else _SMALLER
         font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
         # A teacher's sentence has no age, and needs the whole width.
@@ -282,9 +298,10 @@ class Caption(QFrame):
         room = area.height() - QFontMetrics(font, self).height()
         if self._is_on_slide:
             text = unbroken(text)
+        if self._is_on_slide or offers_rest:
             ends = [end.start() for end in SENTENCE_END.finditer(text)]
             while ends and self._sentence.height_in(text, width, area.height()) is None:
-                text = text[: ends.pop()]
+                text = text[: ends.pop()] + (" …" if offers_rest else "")
         has_steps = self._decision is not None and not self._is_on_slide and self.hint.isHidden()
         if not self.hint.isHidden():
             box, wraps = QRect(0, 0, width, room), Qt.TextFlag.TextWordWrap

@@ -34,9 +34,11 @@ def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
         if server in focus.servers and named:
             indexes.update(grid.indexes)
         indexes = {index for index in indexes if (index, log.term_at(index)) in named}
-        for check in filter(None, (focus.check, table.selected_check)):
-            if server in (check.leader, check.follower):
-                indexes.add(check.index)
+        if (check := focus.check) and server in (check.leader, check.follower):
+            indexes.add(check.index)
+        indexes = set(filter(focus.may_outline, indexes))
+        if (check := table.selected_check) and server in (check.leader, check.follower):
+            indexes.add(check.index)
         for index in sorted(indexes):
             if log.snapshot_index < index <= log.last_index and (box := grid.cell(index, at)):
                 yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE))

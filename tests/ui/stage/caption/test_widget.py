@@ -12,7 +12,7 @@ from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
-from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
+from raftviz.raft.reasons import FOLLOWER_COMMITS, REFUSE_VOTE_LOG_BEHIND
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.stage.caption.widget import Caption
 from tests.core.explain.moments import first, outdated_candidate
@@ -57,8 +57,9 @@ def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
     assert texts(band) == before
 
 
-def test_a_sentence_that_is_slightly_too_long_is_smaller_instead_of_shorter(qtbot: QtBot) -> None:
+def test_without_the_link_a_long_sentence_is_smaller_instead_of_shorter(qtbot: QtBot) -> None:
     band = Caption()
+    band.hide_link()
     qtbot.addWidget(band)
     seen = world(until_ms=400)
     band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
@@ -91,11 +92,10 @@ def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
 
 
 @pytest.mark.usefixtures("qapp")
-def test_a_session_that_opens_after_its_start_explains_its_last_milestone() -> None:
+def test_a_session_that_opens_after_its_start_explains_its_newest_news() -> None:
     session = Session.of_settings(Settings())
     session.advance_to(300_000)
-    told = session.milestones.told(session.branch, session.count)
-    assert SessionController(session).explained_moment.count == told.number + 1
+    assert SessionController(session).explained_moment.last.has(FOLLOWER_COMMITS)
 
 
 def band_with_refusal(qtbot: QtBot, width: int) -> tuple[Caption, Decision]:
@@ -119,6 +119,15 @@ def test_the_steps_do_not_change_the_height(qtbot: QtBot) -> None:
     height, seen = band.height(), world()
     band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
     assert (band.height(), band.steps.text) == (height, "")
+
+
+def test_the_texts_keep_their_size_at_every_width(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    sizes = set()
+    for width in range(1_400, 200, -100):
+        band.resize(width, 80)
+        sizes.add((band.height(), *(it.font().pointSizeF() for it in band.findChildren(QLabel))))
+    assert len(sizes) == 1
 
 
 def test_a_narrow_line_keeps_the_failed_step_and_clips_nothing(qtbot: QtBot) -> None:

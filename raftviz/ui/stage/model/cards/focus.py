@@ -43,6 +43,11 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     check: ConsistencyCheck | None = None
     deletions: tuple[Deletion, ...] = ()
     is_outlined: bool = True
+    named_indexes: frozenset[int] | None = None
+
+    def may_outline(self, index: int) -> bool:
+        """Return whether the sentence permits an outline in the column of an index."""
+        return self.named_indexes is None or index in self.named_indexes
 
     @property
     def compared(self) -> list[int]:
@@ -73,6 +78,8 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         records, check = [moment.branch[subject.number]], check_in(moment.branch, subject.number)
     if check and (check.is_usual or moment.secrecy.hides_terms or moment.hides_bug):
         check = None
+    if subject.named_indexes is not None and not subject.is_outlined:
+        check = None  # In free play, a card tells a check only while its event is the present one.
     if check:
         follower = state.all_hosts[check.follower]
         if shown_log(follower).term_at(check.index) != check.found:
@@ -81,7 +88,13 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
     if deletions and not moment.network.is_whiteboard:
         deletions += tuple(_same_deletions(moment, subject.number, deletions[0]))
     return LogsFocus(
-        subject.actors, subject.entries, subject.copies, check, deletions, subject.is_outlined
+        subject.actors,
+        subject.entries,
+        subject.copies,
+        check,
+        deletions,
+        subject.is_outlined,
+        subject.named_indexes,
     )
 
 

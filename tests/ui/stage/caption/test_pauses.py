@@ -1,0 +1,115 @@
+"""In free play, the caption, the marked line of *History* and the outlines tell the same event."""
+
+from fractions import Fraction
+from random import Random
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.explain.point import shown_point
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.news import age_us, is_news, told_news
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.units import ms
+from raftviz.raft.reasons import SEND_HEARTBEAT
+from raftviz.ui.panels.history.rows import Kind
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.marks import OUTLINE, subject_marks
+from raftviz.ui.stage.model.cards.table import logs_table
+from raftviz.ui.stage.model.frame import still_frame
+from tests.core.sim.whiteboards import play
+from tests.ui.panels.history.listed import explanation, history, rows
+
+pytestmark = pytest.mark.slow
+
+ACTIONS = (
+    "timeout S1", 'request "book Ann" to S1', "partition S1 S2", 'request "book Pia" to S1', "timeout S3",
+    'request "book Roy"', "heal", "compact S3", "new-server", "members S1 S2 S3 S4 S5 S6", "crash S2",
+)  # fmt: skip
+
+
+def long_run() -> Session:
+    session = Session.of_scenario(parse_scenario("raft 1\ncluster 5 machine=seats seed=4\n"))
+    for action in ACTIONS:
+        play(session, action)
+        session.advance_to(session.time_us + ms(60 if "S1" in action[-5:] else 150))
+    return session
+
+
+def test_a_pause_tells_the_newest_news():
+    session, random = long_run(), Random(1)
+    session.advance_to(session.time_us + ms(1500))
+    end = session.moment
+    moments = (moment_after(end, count) for count in range(1, end.count + 1))
+    steps = {moment.count: told_news(moment).count for moment in moments if is_news(moment)}
+    steps = {at: told for at, told in steps.items() if not end.branch[at - 1].has(SEND_HEARTBEAT)}
+    for _ in range(100):
+        session.seek(random.randrange(ms(5), end.time_us))
+        step = max(count for count in steps if count <= session.count)
+        milestone = session.milestones.between(session.branch, 0, session.count)[-1]
+        assert session.told_moment.count == max(steps[step], milestone.number + 1)
+
+
+def test_only_what_the_present_sentence_names_has_an_outline():
+    session, outlines = long_run(), 0
+    for milestone in session.milestones.between(session.branch, 0, session.count):
+        for later_us in (0, ms(3)):
+            session.seek(session.branch[milestone.number].time_us + later_us)
+            point = shown_point(session, session.told_moment)
+            frame = still_frame(session.moment, (), point.subject)
+            table = logs_table(frame.state, frame.subject)
+            grid = grid_for(table, LogsRoom(1200, 700))
+            named = () if age_us(point.explained, session.moment) else point.phrase.entries
+            cells = (grid.cell(index, at) for index in named for at in grid.places.visible)
+            marked = {piece.box for piece in subject_marks(table, grid)}
+            assert marked <= {cell.grown(OUTLINE, OUTLINE) for cell in cells if cell}
+            if frame.subject.is_outlined:
+                assert {*frame.subject.actors} <= point.phrase.servers | point.phrase.clients
+            outlines += len(marked)
+    assert outlines
+
+
+@pytest.mark.parametrize("way", ["slider", "playback", "step", "action"])
+def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
+    person, random = shared_window.open(long_run()), Random(way)
+    controller, listed = person.window.controller, history(person).list
+    controller.set_speed(Fraction(1))
+    for time_us in sorted(random.sample(range(person.session.time_us), 5), reverse=True):
+        controller.seek(time_us)
+        if way == "playback":
+            controller.play()
+            person.wait(0.03, frames=2)
+            controller.pause()
+        elif way == "step":
+            controller.step_whole()
+        elif way == "action":
+            controller.dispatch(Crash(5))
+        QApplication.processEvents()
+        told = person.window.caption.point.explained.count
+        assert (
+            listed.rows[listed.present_row].number + 1 == told == person.session.told_moment.count
+        )
+        box = listed.visualItemRect(listed.item(listed.present_row))
+        assert 0 <= box.top() < box.bottom() <= listed.viewport().height()
+
+
+def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
+    person = shared_window.open(long_run())
+    person.window.controller.seek(ms(20))
+    assert rows(person, Kind.NEWS)
+    person.window.controller.play()
+    assert not rows(person, Kind.NEWS)
+
+
+def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
+    person = shared_window.open(long_run())
+    caption = person.window.caption
+    overwrite = next(row for row in rows(person) if "overwrote" in row.text)
+    person.window.controller.show_event(overwrite.number)
+    size = caption.size()
+    caption.resize(240, size.height())
+    caption.asked.emit(False)  # noqa: FBT003 - a signal
+    caption.resize(size)
+    assert "were never" in explanation(person).label.text()
