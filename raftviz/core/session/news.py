@@ -73,7 +73,7 @@ def told_news(moment: Moment) -> Moment:
 
 
 def newest_news(moment: Moment, milestones: Milestones) -> Moment:
-    """Return the moment after the newest news.
+    """Return the moment after the newest news, even if its step still waits for a disk write.
 
     A heartbeat counts only when it has changed something. A violation stays until the next milestone.
     """
@@ -82,13 +82,12 @@ def newest_news(moment: Moment, milestones: Milestones) -> Moment:
     known = milestone.number + 1 if milestone else 0
     if milestone and milestone.kind is MilestoneKind.VIOLATION:
         return moment_after(moment, known)
-    # The actions at time 0 only prepare the run.
-    later = range(max(known, branch.count_at(0)) + 1, count + 1)
-    for position in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
-        step = moment_after(moment, position)
-        if not branch[position - 1].has(SEND_HEARTBEAT) and is_news(step):
-            # A milestone is visible at once, although its step waits for the disk.
-            return moment_after(moment, max(known, told_news(step).count))
+    later = range(known, count)
+    for number in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
+        record, after = branch[number], moment_after(moment, number + 1)
+        is_routine = record.has(SEND_HEARTBEAT) or _ends_short_write(record, after)
+        if not is_routine and _has_news(after):
+            return after
     return moment_after(moment, known)
 
 

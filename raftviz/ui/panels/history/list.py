@@ -82,13 +82,13 @@ class _RowDelegate(QStyledItemDelegate):
         theme = self._view.theme
         if row.kind in (Kind.FORK, Kind.EARLIER, Kind.MORE):
             return theme.accent
-        if row.kind is Kind.HEADING or (row.is_line and at > self._view.present_row):
+        if row.kind is Kind.HEADING or (row.is_line and at > self._view.last_past_row):
             return theme.muted
         return theme.broken if row.is_violation and row.kind is not Kind.MOVE else theme.text
 
 
 class HistoryList(QListWidget):
-    """Shows rows. The lines after ``present_row`` have not happened at the displayed time.
+    """Shows rows. The lines after ``last_past_row`` have not happened at the displayed time.
 
     Each signal is emitted with a row.
     """
@@ -102,7 +102,7 @@ class HistoryList(QListWidget):
     def __init__(self, explanation: Explanation) -> None:
         super().__init__()
         self.rows: list[Row] = []
-        self.present_row = -1
+        self.present_row = self.last_past_row = -1
         self.open_row = -1
         """The line that the explanation belongs to, or -1."""
         self.theme = LIGHT
@@ -160,16 +160,20 @@ class HistoryList(QListWidget):
         note.setHeight(small.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
         return text, note, link, arrow
 
-    def show_rows(self, rows: list[Row], count: int, open_row: int) -> None:
-        """Show these rows, and mark the last line that is among the first ``count`` events."""
-        past = (at for at, row in enumerate(rows) if row.is_line and row.number < count)
-        present, old, current = max(past, default=-1), self.rows, self.current
+    def show_rows(self, rows: list[Row], count: int, told: int, open_row: int) -> None:
+        """Show these rows after ``count`` events, and mark the last line among the first ``told`` events."""
+        past = [at for at, row in enumerate(rows) if row.is_line and row.number < count]
+        present = next((at for at in reversed(past) if rows[at].number < told), -1)
+        old, current = self.rows, self.current
+        if (last_past := max(past, default=-1)) != self.last_past_row:
+            self.last_past_row = last_past
+            self.viewport().update()
         if present == self.present_row and (rows is old or rows == old):
             return
         # If the user has scrolled away to read, only another present line scrolls the list.
         was_present = old[self.present_row].number if self.present_row >= 0 else -1
         follows = present >= 0 and rows[present].number != was_present
-        if follows and present == self.present_row:
+        if follows and present == self.present_row and rows[present].kind is not Kind.NEWS:
             follows = self.visualItemRect(self.item(present)).intersects(self.viewport().rect())
         reason = next((at for at, row in enumerate(rows) if row.kind is Kind.REASON), -1)
         is_opened = reason >= 0 and (self._reason_row < 0 or old[self._reason_row] != rows[reason])

@@ -49,6 +49,9 @@ class HistoryView(View):
         super().__init__()
         self._context, self._controller = context, context.session
         self._branches = context.get(BranchController)
+        self._caption = context.get(Caption)
+        self._position: tuple[Branch, int] | None = None
+        """The branch and the number of events for which the rows were made."""
         self._chronicle: Chronicle | None = None
         self._reached: dict[Branch, int] = {}
         """For each branch, the largest number of events that was displayed."""
@@ -97,7 +100,7 @@ class HistoryView(View):
         self._controller.playback_changed.connect(self._follow_playback)
         self._controller.selection_changed.connect(self._share_column)
         self._controller.explained_moment_changed.connect(self._explain_rule)
-        self._controller.explained_moment_changed.connect(self._follow_caption)
+        self._caption.point_shown.connect(self._follow_caption)
         context.arrangement.changed.connect(self._show_heading)
         context.arrangement.changed.connect(self._follow_step)
         self._follow_step()
@@ -132,7 +135,7 @@ class HistoryView(View):
         self._controller.pause()
         self._selected_before = self._controller.selected
         told = explained_count(self._controller.explained_moment) - 1
-        self.explanation.caption = told, self._context.get(Caption).text_without_room
+        self.explanation.caption = told, self._caption.text_without_room
         self.explanation.look_at(thing)
         self._context.modes.enter(self._open, has_hint=True)
 
@@ -205,6 +208,7 @@ class HistoryView(View):
         if lines is None or lines is not self._told or board_count != self._board_count:
             self._told, self._board_count = lines, board_count
             self._rows = history_rows(moment, lines or [], self._moves, self._marks)
+        self._position = moment.branch, moment.count
         self.explanation.show_session(session)
         if not session.playback.playing:
             self._share_column()
@@ -231,10 +235,10 @@ class HistoryView(View):
         """Show the rows, with the explanation below the line of its event, or where this line would be."""
         session = self._controller.session
         rows, count, open_row = self._rows, session.count, -1
-        if session.tells_news and not session.playback.playing and self._told is not None:
-            point = self._controller.point
-            rows = with_news(rows, point)
-            count = point.explained.count if point.explained else count
+        point = self._caption.point if session.tells_news and not session.playback.playing else None
+        told = point.explained if point and self._told is not None else None
+        if point and told and told.branch is session.branch and told.count <= count:
+            rows, count = with_news(rows, point), told.count
         if self.explanation.label.accessibleName():
             page = self.explanation.page
             number = count - 1 if page is None else page.event
@@ -247,7 +251,7 @@ class HistoryView(View):
             rows = [*rows[:at], *self.explanation.rows(number, term), *rows[at:]]
         self.empty.setVisible(not rows)
         self.list.setVisible(bool(rows))
-        self.list.show_rows(rows, count, open_row)
+        self.list.show_rows(rows, session.count, count, open_row)
 
     def _show_explanation(self) -> None:
         if self.explanation.label.hasFocus():
@@ -271,8 +275,9 @@ class HistoryView(View):
 
     def _follow_caption(self) -> None:
         """Mark the event of the caption. A pause can change this event, although the time stays."""
-        if self._is_seen:
-            self.show_session(self._controller.session)
+        session = self._controller.session
+        if self._position == (session.branch, session.count):
+            self._show_rows()
 
     # Act on a row
 

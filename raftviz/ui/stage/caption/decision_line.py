@@ -53,6 +53,8 @@ class DecisionLine(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
+        self.prefix = ""
+        """Names the deciding server, if the sentence above begins with another one."""
         self._labels = [_Part() for _ in range(4)]
         row = row_layout(self, *self._labels, None, margins=0, spacing=0)
         row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
@@ -70,7 +72,8 @@ class DecisionLine(QWidget):
 
         ``below`` is the empty space below the text, in pixels.
         """
-        for texts in _choices(decision):
+        for first, *others in _choices(decision):
+            texts = self.prefix + first, *others
             fonts = [changed_font(usual, 1, bold=bool(at % 2)) for at in range(len(texts))]
             widths = (
                 QFontMetrics(font, self).horizontalAdvance(text) + 1

@@ -9,7 +9,7 @@ from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEv
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
 from raftviz.core.explain.decision_steps import Decision, decision_at
-from raftviz.core.explain.outcomes import protection_note, silence
+from raftviz.core.explain.outcomes import explained_count, protection_note, silence
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
@@ -36,7 +36,7 @@ _STEPS_SCALE = 0.77
 """The text size of the steps, as a factor of the size of the sentence."""
 
 _LINES = 2.5
-"""The height of the texts, in lines of the sentence. The steps fit only below a single line."""
+"""The height of the texts, in lines of the sentence."""
 
 _LEAST_HEIGHT = 64
 """The height in pixels at the normal text size."""
@@ -225,6 +225,9 @@ class Caption(QFrame):
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
         self._decision = _decision_at(moment) if moment else None
+        if moment and self._decision:
+            name = moment.naming.name(moment.branch[explained_count(moment) - 1].part)
+            self.steps.prefix = "" if told.sentence.startswith(f"{name} ") else f"{name}: "
         if self._has_caption:
             self._silence = ""
         self._say(told.sentence)

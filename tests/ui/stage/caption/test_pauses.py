@@ -38,7 +38,7 @@ def long_run() -> Session:
     return session
 
 
-def test_a_pause_tells_the_newest_news():
+def test_a_pause_tells_nothing_older_than_the_last_step_or_milestone():
     session, random = long_run(), Random(1)
     session.advance_to(session.time_us + ms(1500))
     end = session.moment
@@ -49,7 +49,7 @@ def test_a_pause_tells_the_newest_news():
         session.seek(random.randrange(ms(5), end.time_us))
         step = max(count for count in steps if count <= session.count)
         milestone = session.milestones.between(session.branch, 0, session.count)[-1]
-        assert session.told_moment.count == max(steps[step], milestone.number + 1)
+        assert session.told_moment.count >= max(steps[step], milestone.number + 1)
 
 
 def test_only_what_the_present_sentence_names_has_an_outline():
@@ -101,6 +101,13 @@ def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
     assert rows(person, Kind.NEWS)
     person.window.controller.play()
     assert not rows(person, Kind.NEWS)
+
+
+def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_window):
+    person = shared_window.open(long_run())
+    person.window.controller.seek(ms(230))
+    assert person.window.caption.sentence.startswith("S2 confirmed")
+    assert person.window.caption.steps.text.startswith("S1: ")
 
 
 def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
