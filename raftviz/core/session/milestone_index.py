@@ -14,6 +14,7 @@ from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, mi
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.raft.addresses import Address
+from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 
 QUIET_HEARTBEATS = 4
 """After a milestone, background traffic is not told for this number of heartbeat intervals."""
@@ -31,6 +32,8 @@ _REPLICATION = frozenset(
     {MilestoneKind.APPEND, MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY, MilestoneKind.COMMIT, MilestoneKind.CATCH_UP, MilestoneKind.REPAIR}
 )  # fmt: skip
 
+_HEARTBEATS = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id})
+
 _number = attrgetter("number")
 
 
@@ -43,6 +46,8 @@ class _Index(BranchIndex):
         self._quiet_us = QUIET_HEARTBEATS * history.settings.heartbeat_us
         self.all: list[Milestone] = []
         self.told: list[Milestone] = []
+        self.minor: list[int] = []
+        """The events that are neither milestones nor part of a routine heartbeat."""
         self._waiting: set[Address] = set()
         """The clients that wait for the response to an own command."""
         self._foreground: Milestone | None = None
@@ -53,6 +58,7 @@ class _Index(BranchIndex):
     def _take_over(self, parent: "_Index") -> None:
         branch, fork = self.branch, self.branch.fork
         self.all, self.told = _between(parent.all, 0, fork), _between(parent.told, 0, fork)
+        self.minor = parent.minor[: bisect_left(parent.minor, fork)]
         self._waiting = {
             part for part in branch.parts(fork) if own_request(branch, fork, part) is not None
         }
@@ -63,6 +69,8 @@ class _Index(BranchIndex):
     def _note(self, number: int, record: Record) -> None:
         milestone = milestone_at(self._history, self.branch, number)
         if milestone is None:
+            if len(record.because) != 1 or record.because[0].reason.id not in _HEARTBEATS:
+                self.minor.append(number)
             return
         self.all.append(milestone)
         if milestone.kind is MilestoneKind.REQUEST:
@@ -140,6 +148,11 @@ class Milestones:
         """Return the milestones from the event ``first`` to ``last - 1`` that the sentence tells."""
         found = _between(self._indexes.of(branch, last).told, first, last)
         return self._with_violations(found, branch, first, last)
+
+    def minor_between(self, branch: Branch, first: int, last: int) -> list[int]:
+        """Return the events from ``first`` to ``last - 1``, without milestones and routine heartbeats."""
+        minor = self._indexes.of(branch, last).minor
+        return minor[bisect_left(minor, first) : bisect_left(minor, last)]
 
     def _with_violations(
         self, found: list[Milestone], branch: Branch, first: int, last: int

@@ -29,7 +29,6 @@ from raftviz.raft.messages import (
     AppendEntriesResponse,
     ClientRequest,
 )
-from raftviz.raft.reasons import SEND_HEARTBEAT
 from raftviz.raft.server import Leader, Server
 
 MOST_EVENTS_A_STEP = 5_000
@@ -39,7 +38,7 @@ _QUIET_ELECTIONS = 4
 """A cluster is quiet if it has no news for the time of this number of elections."""
 
 _SEARCHED_EVENTS = 100
-"""A quiet period can be very long. So news is searched only among this number of events at both its ends."""
+"""After a milestone, news is searched among this number of the first and of the last minor events."""
 
 
 def is_news(moment: Moment) -> bool:
@@ -82,11 +81,10 @@ def newest_news(moment: Moment, milestones: Milestones) -> Moment:
     known = milestone.number + 1 if milestone else 0
     if milestone and milestone.kind is MilestoneKind.VIOLATION:
         return moment_after(moment, known)
-    later = range(known, count)
+    later = milestones.minor_between(branch, known, count)
     for number in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
-        record, after = branch[number], moment_after(moment, number + 1)
-        is_routine = record.has(SEND_HEARTBEAT) or _ends_short_write(record, after)
-        if not is_routine and _has_news(after):
+        after = moment_after(moment, number + 1)
+        if not _ends_short_write(branch[number], after) and _has_news(after):
             return after
     return moment_after(moment, known)
 

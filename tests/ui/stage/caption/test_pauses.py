@@ -117,6 +117,6 @@ def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
     person.window.controller.show_event(overwrite.number)
     size = caption.size()
     caption.resize(240, size.height())
-    caption.asked.emit(False)  # noqa: FBT003 - a signal
+    caption.asked.emit(False)
     caption.resize(size)
     assert "were never" in explanation(person).label.text()
