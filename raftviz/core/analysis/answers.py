@@ -86,8 +86,8 @@ class RestartChances:
         """Return what a server does to run again."""
         return "resumes" if server in self.paused else "restarts"
 
-    def sentences(self) -> Iterator[Text]:
-        """Yield one sentence for each of these servers."""
+    def sentences(self, *, are_joined: bool = False) -> Iterator[Text]:
+        """Yield a sentence for each of these servers. If they ``are_joined``, equal ones appear once."""
         for servers, template in (
             (self.alone, "{server} can win once it {verb}."),
             (
@@ -96,8 +96,16 @@ class RestartChances:
             ),
             (self.never, "{server} cannot win the next <election>, even if it {verb}."),
         ):
+            groups: dict[object, list[int]] = {}
             for server in servers:
-                yield say(template, server=STANDARD_NAMING.mention(server), verb=self.verb(server))
+                groups.setdefault(self.verb(server) if are_joined else server, []).append(server)
+            for first, *others in groups.values():
+                yield say(
+                    f"{template} The same holds for {{others}}." if others else template,
+                    server=STANDARD_NAMING.mention(first),
+                    verb=self.verb(first),
+                    others=STANDARD_NAMING.mentions(others),
+                )
 
 
 @attrs.frozen

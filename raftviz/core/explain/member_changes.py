@@ -134,7 +134,8 @@ def change_between(
         signed = _signed(added, removed)
         noun = "learners" if len(added + removed) > 1 else "learner"
         label = f"{noun} {signed[0] if removed else ' '.join(added)}"
-        labels = label, *[f"({text})" for text in signed]
+        plural = [noun] if added[1:] and not removed else []
+        labels = label, *plural, *[f"({text})" for text in signed]
         return MemberChange(index, labels, _words(added, removed, "learner"))
     if promoted := names(after.promoted, before.promoted):
         text = " ".join(promoted)

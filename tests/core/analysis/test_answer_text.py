@@ -211,3 +211,8 @@ def test_a_taken_term_needs_another_timeout():
 def test_a_safe_group_is_explained_with_its_last_entry():
     (group,) = answer_text.fate_groups(about("1,1 | 1,1 | -"), None)
     assert "S1 or S2, which have entry 2 of term 1" in str(answer_text.fate_text(*group))
+
+
+def test_crashed_servers_with_the_same_chances_can_share_a_sentence():
+    (sentence,) = about("1 | 1 | 1 | 1 down | 1 down").restarts.sentences(are_joined=True)
+    assert all(name in str(sentence) for name in ("S4", "S5"))

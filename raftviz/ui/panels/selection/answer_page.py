@@ -71,7 +71,7 @@ def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
     yield _item("Who can win the next election?", answer_text.winners_text(answers))
     for alike in answer_text.candidacy_groups(answers):
         yield _item("", answer_text.candidacy_text(*alike), *_candidacy_links(alike))
-    for sentence in answers.restarts.sentences():
+    for sentence in answers.restarts.sentences(are_joined=True):
         yield _item("", sentence)
     if unknown := answers.why_fates_are_unknown:
         yield _item("All entries: unknown", unknown)

@@ -123,7 +123,8 @@ def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
     """Return the width of a column. Only a long text asks for more than the usual width."""
     entries = [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
     texts = [tile_text(entry) for entry in entries if entry.command]
-    texts += [change.labels[0] for change in room.changes if change.entry_index == index]
+    # The spaces keep a sign away from the border.
+    texts += [f" {change.labels[0]} " for change in room.changes if change.entry_index == index]
     widths = [text_width(text, room.size) + 5 for text in texts]
     return min(ceil(max([room.tight, *widths])), _WIDEST * room.size) + room.term
 

@@ -71,7 +71,8 @@ def _text(look: CommittedLook, width: float, typeface: Typeface) -> str:
 def _one_line(look: CommittedLook, index: str, width: float, typeface: Typeface) -> str:
     """Return index and command. In a narrow tile, a rival keeps its command, and other entries their index."""
     starts = index, index.removeprefix("#")
-    texts = tuple(f"{start} {text}" for text in (look.text, *look.shorter) for start in starts)
+    forms = (look.text,) if look.is_disputed else (look.text, *look.shorter)
+    texts = tuple(f"{start} {text}" for text in forms for start in starts)
     if text := first_fitting(texts, look.size, width - 1, typeface):
         return text
     if look.is_disputed:
