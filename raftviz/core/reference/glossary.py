@@ -124,6 +124,12 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         ("commit", "commits", "commitment"),
     ),
     GlossaryEntry(
+        "committed log",
+        "All [entries] that a [leader] has [committed], in order. raftviz draws them in the row above "
+        "the cards. No server can see this row: each server knows only its own [commit index].",
+        "§5.3",
+    ),
+    GlossaryEntry(
         "confidence interval",
         "A range that contains an unknown probability with a confidence of 95 %. If something happens in "
         "30 of 100 [futures], the range is 21–40 %. Four times as many futures halve the range.",
