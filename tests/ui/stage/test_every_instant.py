@@ -1,7 +1,7 @@
 """At whatever time a run is paused, the stage draws the state of the simulator, and nothing else."""
 
 from collections import Counter
-from itertools import islice
+from itertools import islice, pairwise
 from random import Random
 
 import attrs
@@ -19,9 +19,12 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
+from tests.random_runs import runs
 from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.card_lines import line_faults, painted_line_faults
 from tests.ui.stage.client_check import client_faults, is_ticket
+from tests.ui.stage.commit_check import commit_faults, has_shrunk, is_committed_tile
+from tests.ui.stage.commit_runs import with_bugs, with_recording, with_snapshots, with_typed_logs
 from tests.ui.stage.every_action import CLUSTERS, run_of_all_actions, used_actions
 from tests.ui.stage.machine_check import machine_faults
 from tests.ui.stage.random_runs import random_run, random_sale
@@ -159,11 +162,44 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             assert token_faults(drawn.ring, moment) == [], moment.count
             assert [*cards.faults(drawn.pieces)] == [], moment.count
             assert client_faults(drawn, moment) == [], moment.count
+            assert [*commit_faults(drawn, moment)] == [], moment.count
             painted = cards.read(drawn.pieces, drawn.grid)
             assert [
                 *painted_line_faults(painted, stage.logs.table.rows, moment, drawn.ring)
             ] == [], moment.count
             assert [*machine_faults(painted, drawn.grid, moment)] == [], moment.count
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("run", [with_snapshots, with_bugs, with_typed_logs, with_recording])
+def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stage, run):
+    for seed in range(runs(10, 400)):
+        random, pictures = Random(seed), {}
+        end = run(random)
+        for moment in (*islice(pauses(end, random), 10), end):
+            drawn = pictures[moment.count] = drawn_at(stage, moment)
+            assert [*commit_faults(drawn, moment)] == [], (seed, moment.count)
+        for earlier, later in pairwise(sorted(pictures)):
+            assert not has_shrunk(pictures[earlier], pictures[later]), (seed, later)
+
+
+@pytest.mark.slow
+def test_the_check_notices_a_wrong_committed_log(stage):
+    end = with_sale(Random(1))
+    start = moment_after(end, 1)
+    empty, drawn = drawn_at(stage, start), drawn_at(stage, end)
+    assert [*commit_faults(empty, start), *commit_faults(drawn, end)] == []
+    assert any(commit_faults(empty, end))
+    assert any(commit_faults(drawn, start))
+    assert has_shrunk(drawn, empty)
+    *_, tile = filter(is_committed_tile, drawn.pieces)
+    others = [piece for piece in drawn.pieces if piece is not tile]
+    assert has_shrunk(drawn, attrs.evolve(drawn, pieces=others))
+    changes = {"term": 99}, {"text": "Zoe", "is_command": True}, {"is_disputed": True}
+    changed = ([type(tile)(replace(tile.look, **change), tile.box)] for change in changes)
+    moved = type(tile)(tile.look, tile.box.moved(-tile.box.w, 0))
+    for wrong in ([], [tile, tile], [moved], *changed):
+        assert any(commit_faults(attrs.evolve(drawn, pieces=[*wrong, *others]), end))
 
 
 @pytest.mark.slow
@@ -188,6 +224,7 @@ def test_the_whole_window_works_at_random_times_after_any_actions(stage, shared_
         drawn = drawn_at(stage, moment)
         assert differences(drawn, moment) == ([], []), moment.count
         assert [*token_faults(drawn.ring, moment), *cards.faults(drawn.pieces)] == [], moment.count
+        assert [*commit_faults(drawn, moment)] == [], moment.count
         if not moment.network.breaks_rules:
             assert line_faults(stage.logs.table.rows, moment, drawn.ring) == [], moment.count
             assert [*tally_faults(drawn.ring, moment)] == [], moment.count
