@@ -34,6 +34,8 @@ class _Commit:
     event: int
     index: int
     log: Log
+    leader: tuple[int, int] | None = None
+    """The id and the term of the leader, or None if the commit is known only from a commit index."""
 
 
 _Commits = list[_Commit]
@@ -86,22 +88,23 @@ class CommitHistory:
     def note(self, event: int, host: Host) -> None:
         """Store that the commit index of a server has increased in an event."""
         log, index = host.server.log, host.server.commit_index
+        is_leader = event >= 0 and type(host.server.role) is Leader
         # A follower learns from a leader which entries are committed. So the follower's commit_index
         # is only needed if a recording does not contain the commit of the leader.
-        known = 0 if event >= 0 and type(host.server.role) is Leader else self._highest
+        known = 0 if is_leader else self._highest
         if index > log.last_index and "log" not in host.unknown:
             index = log.last_index
         if index <= known:
             return
         self._highest = max(self._highest, index)
+        leader = (host.id, host.server.current_term) if is_leader else None
+        commit = _Commit(event, index, log, leader)
         for commits in self.logs:
-            last = commits[-1].index
-            shared = min(index, last)
-            if _is_same(commits, log, shared) and not _has_other_command(commits, host, shared):
-                if index > last:
-                    commits.append(_Commit(event, index, log))
+            if _agrees(commits, commit):
+                if index > commits[-1].index:
+                    commits.append(commit)
                 return
-        self.logs.append([_Commit(event, index, log)])
+        self.logs.append([commit])
 
     def log_of(self, committed: "Committed") -> CommittedLog:
         """Return the committed log at a time. It is the same object until the next commit."""
@@ -206,6 +209,41 @@ class Committed:
         return event is not None and event < self._count
 
 
+def _agrees(commits: _Commits, new: _Commit) -> bool:
+    """Return whether a commit has the same entries as earlier commits, as far as both are known.
+
+    After a bug, equal terms do not prove equal logs. So all entries of each new leader are compared.
+    """
+    last = min(new.index, commits[-1].index)
+    if not _is_same(commits, new.log, last):
+        return False
+    if new.leader in (None, commits[-1].leader):
+        return True
+    while last:
+        earlier = commits[bisect_left(commits, last, key=_index)].log
+        ours, theirs = (log.slice_with_compacted(1, last) for log in (earlier, new.log))
+        if not (ours and theirs) or ours[-1].index != theirs[-1].index:
+            break
+        count = min(len(ours), len(theirs))
+        ours, theirs = ours[-count:], theirs[-count:]
+        if ours != theirs and any(map(_are_rivals, ours, theirs)):
+            return False
+        last -= count
+    return True
+
+
+def _are_rivals(entry: Entry, other: Entry) -> bool:
+    """Return whether two entries certainly differ. A recording can omit a command, or its client."""
+    first, second = entry.command, other.command
+    if entry.term != other.term:
+        return bool(entry.term and other.term)
+    if first is UNKNOWN_COMMAND or second is UNKNOWN_COMMAND:
+        return False
+    if first and second and not (first.client and second.client):
+        return first.text != second.text
+    return entry != other
+
+
 def _last_same(commits: _Commits, known: int, log: Log) -> int:
     """Return the index up to which a log has the same entries as the first ``known`` commits."""
     low, high = 0, min(commits[known - 1].index, log.last_index)
@@ -229,13 +267,3 @@ def _is_same(commits: _Commits, log: Log, index: int) -> bool:
     committed = commits[bisect_left(commits, index, key=_index)].log
     terms = committed.term_at(index), log.term_at(index)
     return None in terms or terms[0] == terms[1]
-
-
-def _has_other_command(commits: _Commits, host: Host, index: int) -> bool:
-    """Return whether a server's entry differs from the committed one. With a bug, equal terms prove nothing."""
-    committed = commits[bisect_left(commits, index, key=_index)].log
-    first = committed.slice_with_compacted(index, index)
-    second = host.server.log.slice_with_compacted(index, index)
-    if first == second or not (first and second) or host.unknown:
-        return False
-    return UNKNOWN_COMMAND not in (first[0].command, second[0].command)

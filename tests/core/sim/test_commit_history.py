@@ -8,6 +8,7 @@ from raftviz.core.sim.world import World
 from raftviz.ui.panels.selection.model import inspect
 from tests.as_text import as_text
 from tests.core.recordings.recording_builder import JsonObject, read
+from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import do, led_by, wait
 from tests.ui.stage.logs.tables import table_at
 from tests.ui.worlds import now
@@ -51,7 +52,7 @@ def test_all_panels_show_the_same_committed_entries() -> None:
 
     assert cluster["committed"].endswith(" 2")
     assert entry["committed"].startswith("yes")
-    assert logs.commit.last_committed == logs.commit.end == 2
+    assert logs.committed.last_index == 2
 
 
 # Recordings with unknown fields, and bugs
@@ -87,3 +88,23 @@ def test_a_committed_entry_stays_committed_after_a_leader_has_replaced_it() -> N
 
     assert [found.event_of(2, term) for term in (1, 2)] == [0, 1]
     assert found.last_index == 3
+
+
+def first_commands(moves: str, cluster: str = "3") -> list[str]:
+    """Return the commands that are committed at index 1."""
+    return [entry.text for entry in board(moves, cluster).moment.committed.log.entries_at(1)]
+
+
+def test_two_leaders_of_one_term_commit_different_entries() -> None:
+    bugs = 'variant-on "wins: votes >= 1"; variant-on "commits: copies >= 1"'
+    moves = "elect S1; elect S2; request x=1 to S1; request x=2 to S2 from C2"
+    assert first_commands(f"{bugs}; {moves}") == ["x=1", "x=2"]
+
+
+def test_a_leader_commits_a_different_entry_before_a_common_one() -> None:
+    logs = 'server S1 term=2 log="1:x=1"\nserver S2 term=2 log="2:x=2"'
+    moves = (
+        "variant-on pipeline_unchecked; elect S2 with S3; request x=3 to S2; copy S2 -> S3 S1; "
+        "elect S1 with S3; request x=4 to S1 from C2; copy S1 -> S3"
+    )
+    assert first_commands(moves, f"3\n{logs}") == ["x=2", "x=1"]

@@ -9,13 +9,14 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from raftviz.core.sim.host import Host
+from raftviz.raft.log import Entry
 from raftviz.raft.server import Leader
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook
 
 
 class Commit(NamedTuple):
-    """A committed entry. An entry without a command has the command ""."""
+    """A committed entry. An entry without a command has the command "", and an unknown one has term 0."""
 
     index: int
     term: int
@@ -88,7 +89,12 @@ def _commit_counts(branch, length):
         if isinstance(record.before, Host) and _commits(record.before.server, record.after.server):
             leader = record.after.server
             for entry in leader.log.slice_with_compacted(1, leader.commit_index):
-                counts.setdefault(entry, number + 1)
+                if Entry(entry.index, 0) not in counts:
+                    counts.setdefault(entry, number + 1)
+            # After a bug, a leader can commit an entry that it has only in a snapshot, and cannot name.
+            last = min(leader.commit_index, leader.log.snapshot_index)
+            for index in {*range(1, last + 1)} - {entry.index for entry in counts}:
+                counts[Entry(index, 0)] = number + 1
     return counts
 
 

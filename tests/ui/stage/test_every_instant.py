@@ -184,6 +184,13 @@ def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stag
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seed", [53, 226], ids=["compacted too early", "compacted rival"])
+def test_a_snapshot_hides_no_commit_after_a_bug(stage, seed):
+    end = with_bugs(Random(seed))
+    assert [*commit_faults(drawn_at(stage, end), end)] == []
+
+
+@pytest.mark.slow
 def test_the_check_notices_a_wrong_committed_log(stage):
     end = with_sale(Random(1))
     start = moment_after(end, 1)
