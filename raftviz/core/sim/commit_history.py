@@ -82,15 +82,22 @@ class CommitHistory:
         self._highest = max((commits[-1].index for commits in self.logs), default=0)
         self._entries: dict[int, _CommittedEntries] = defaultdict(_CommittedEntries)
         self._last_log: tuple[list[int], CommittedLog] = [], NOTHING_COMMITTED
+        self.is_recorded = False
+        """Whether the events come from a recording, which can lack the commits of a leader."""
         for host in hosts:
             self.note(-1, host)
 
-    def note(self, event: int, host: Host) -> None:
-        """Store that the commit index of a server has increased in an event."""
+    def note(self, event: int, host: Host, *, was_leader: bool = False) -> None:
+        """Store that the commit index of a server has increased in an event.
+
+        A server that ``was_leader`` of its term can have committed its own removal, and stepped down.
+        """
         log, index = host.server.log, host.server.commit_index
-        is_leader = event >= 0 and type(host.server.role) is Leader
+        is_leader = was_leader or (event >= 0 and type(host.server.role) is Leader)
         # A follower learns from a leader which entries are committed. So the follower's commit_index
         # is only needed if a recording does not contain the commit of the leader.
+        if event >= 0 and not (is_leader or self.is_recorded):
+            return
         known = 0 if is_leader else self._highest
         if index > log.last_index and "log" not in host.unknown:
             index = log.last_index
@@ -119,6 +126,7 @@ class CommitHistory:
         logs = Committed(self, count).logs
         copy = CommitHistory(logs=(commits[:known] for commits, known in logs))
         copy._earlier, copy._searched = (self, count), [known for _, known in logs]
+        copy.is_recorded = self.is_recorded
         return copy
 
     def event_of_command(self, command: str) -> int | None:

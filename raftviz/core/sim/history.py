@@ -228,7 +228,8 @@ class Branch:
             if after is not before and isinstance(after, Host) and isinstance(before, Host):
                 old, new = before.server, after.server
                 if new.commit_index > old.commit_index:
-                    self._all_commits.note(self.fork + local, after)
+                    was_leader = type(old.role) is Leader and old.current_term == new.current_term
+                    self._all_commits.note(self.fork + local, after, was_leader=was_leader)
                 if new.current_term not in self._led_terms and type(new.role) is Leader:
                     self._led_terms[new.current_term] = self.fork + local
                 applied = new.last_applied - old.last_applied
@@ -503,6 +504,7 @@ class History:
         self.continues_recording = False
         """Whether the start is a position of a recording, which the settings cannot describe."""
         commits = commits or CommitHistory(start.hosts.values())
+        commits.is_recorded = recording is not None
         self.root = Branch(0, "main", None, 0, start.time_us, commits)
         self.branches = [self.root]
         self._latest: tuple[Branch, int, _Parts] | None = None

@@ -108,3 +108,9 @@ def test_a_leader_commits_a_different_entry_before_a_common_one() -> None:
         "elect S1 with S3; request x=4 to S1 from C2; copy S1 -> S3"
     )
     assert first_commands(moves, f"3\n{logs}") == ["x=2", "x=1"]
+
+
+def test_a_follower_that_raises_its_commit_index_too_early_commits_nothing() -> None:
+    moves = "elect S1 with S2 S3; request x=1 to S1; compact S1; copy S1 -> S2 but lose response"
+    moment = board(f"variant-on compact_uncommitted; {moves}").moment
+    assert (moment.state.hosts[2].server.commit_index, moment.committed.last_index) == (1, 0)

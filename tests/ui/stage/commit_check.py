@@ -72,7 +72,7 @@ def has_shrunk(earlier, later):
 
 def true_commits(moment):
     """Return the entries that a leader has committed until a moment."""
-    counts = _commit_counts(moment.branch, len(moment.branch))
+    counts = _commit_counts(moment.branch, len(moment.branch), moment.history.is_recording)
     return [
         Commit(entry.index, entry.term, tile_text(entry) if entry.command else "")
         for entry, count in counts.items()
@@ -81,18 +81,22 @@ def true_commits(moment):
 
 
 @lru_cache(maxsize=1)
-def _commit_counts(branch, length):
+def _commit_counts(branch, length, is_recording):
     """Return for each entry the number of events after which it was first committed."""
     counts = {}
     for number in range(length):
         record = branch[number]
-        if isinstance(record.before, Host) and _commits(record.before.server, record.after.server):
-            leader = record.after.server
-            for entry in leader.log.slice_with_compacted(1, leader.commit_index):
+        if not isinstance(record.before, Host):
+            continue
+        server = record.after.server
+        # A recording can lack the leader's commit, so the first server that tells of it counts.
+        is_news = is_recording and all(entry.index < server.commit_index for entry in counts)
+        if is_news or _commits(record.before.server, server):
+            for entry in server.log.slice_with_compacted(1, server.commit_index):
                 if Entry(entry.index, 0) not in counts:
                     counts.setdefault(entry, number + 1)
-            # After a bug, a leader can commit an entry that it has only in a snapshot, and cannot name.
-            last = min(leader.commit_index, leader.log.snapshot_index)
+            # After a bug, a server can commit an entry that it has only in a snapshot, and cannot name.
+            last = min(server.commit_index, server.log.snapshot_index)
             for index in {*range(1, last + 1)} - {entry.index for entry in counts}:
                 counts[Entry(index, 0)] = number + 1
     return counts

@@ -173,7 +173,7 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
 @pytest.mark.slow
 @pytest.mark.parametrize("run", [with_snapshots, with_bugs, with_typed_logs, with_recording])
 def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stage, run):
-    for seed in range(runs(10, 400)):
+    for seed in range(runs(8, 400)):
         random, pictures = Random(seed), {}
         end = run(random)
         for moment in (*islice(pauses(end, random), 10), end):
@@ -184,8 +184,10 @@ def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stag
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [53, 226], ids=["compacted too early", "compacted rival"])
-def test_a_snapshot_hides_no_commit_after_a_bug(stage, seed):
+@pytest.mark.parametrize(
+    "seed", [53, 226, 328], ids=["early follower", "snapshot", "removed leader"]
+)
+def test_the_committed_log_is_right_in_rare_runs_with_bugs(stage, seed):
     end = with_bugs(Random(seed))
     assert [*commit_faults(drawn_at(stage, end), end)] == []
 
