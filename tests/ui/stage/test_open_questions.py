@@ -12,7 +12,9 @@ from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
+from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
@@ -30,6 +32,7 @@ from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import BandLook, OutlineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import table_words
@@ -38,7 +41,9 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import item_lines
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 from tests.core.session.sample_runs import shipped as played
+from tests.core.sim.whiteboards import board
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.teaching.lessons.sample_lessons import start_lesson, watching
@@ -134,6 +139,9 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
         text for sign in ring.tokens if (text := sign.way.look.words.text).startswith("no:")
     )
     table = logs_table(state, frame.subject)
+    # Sizes, tooltips and spoken texts of the committed log all come from this value.
+    if table.committed != NOTHING_COMMITTED:
+        yield table.committed
     looks = [
         piece.look for piece in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
     ]
@@ -268,6 +276,9 @@ def test_a_page_asks_without_conclusions(tmp_path: Path) -> None:
     data = block_of(write_page(tmp_path / "page.html", run), "data")
     _, _, *columns = data["slides"][0]["panes"][0]["events"]
     assert not CONCLUSION.search(" ".join(data["texts"][column[0]] for column in columns))
+    assert slide.session.moment.committed.last_index
+    logs = data["slides"][0]["panes"][0]["logs"]
+    assert (logs["band"][:2], logs["committed"]) == ([0, None], {})
 
 
 def test_a_question_leaves_each_entry_with_its_term() -> None:
@@ -288,6 +299,60 @@ def test_a_step_can_keep_the_commits_for_its_question() -> None:
     run = start_lesson(KNOWN_COMMIT)
     assert run.secrecy.shows_only_facts
     assert any(isinstance(piece.look, BandLook) for piece in drawn_logs(run.session.moment))
+
+
+def with_and_without_commit(entries: int = 1) -> list[Moment]:
+    """Return two moments with equal logs. Only in the first one, the leader has received the response."""
+    logs = "".join(f"\nserver S{server} log={','.join('1' * entries)}" for server in (1, 2, 3))
+    moves = "elect S1 with S2 S3; request y=1 to S1; copy S1 -> S2"
+    sessions = (
+        board(f"{moves} but lose {lost}; crash S1", f"3{logs}") for lost in ("result", "response")
+    )
+    moments = [session.moment for session in sessions]
+    assert [moment.committed.last_index for moment in moments] == [entries + 1, 0]
+    return moments
+
+
+def card_words(moment: Moment) -> list[str]:
+    """Return the spoken text of the cards, and the tooltips of all entries."""
+    state = still_frame(moment).state
+    table = logs_table(state)
+    cells = ((row, entry.index) for row in table.rows for entry in row.body.log)
+    return [table_words(table), *(str(cell_words(state, table, *cell)) for cell in cells)]
+
+
+def asking(moment: Moment) -> Moment:
+    return attrs.evolve(moment, secrecy=OPEN_QUESTION)
+
+
+@pytest.mark.parametrize("entries", [1, 30])
+def test_a_commit_changes_no_piece_or_word_of_the_cards_during_a_question(entries: int) -> None:
+    committed, waiting = map(asking, with_and_without_commit(entries))
+    assert drawn_logs(committed) == drawn_logs(waiting)
+    assert str(summary(committed)) == str(summary(waiting))
+    assert card_words(committed) == card_words(waiting)
+
+
+def test_a_commit_changes_no_pixel_or_word_of_a_question_in_a_handout() -> None:
+    moments = with_and_without_commit()
+    assert len({picture_html(asking(moment)) for moment in moments}) == 1
+    assert len({picture_html(moment) for moment in moments}) == 2
+
+
+def test_a_slide_leaves_room_for_the_committed_log_whatever_the_answer_is() -> None:
+    rooms = set()
+    for moment in with_and_without_commit():
+        tables = (logs_table(still_frame(stop).state) for stop in (asking(moment), moment))
+        needs = cards_outline([attrs.evolve(table, receipts=()) for table in tables]).needs
+        rooms.add((needs.headings, needs.head))
+    assert len(rooms) == 1
+
+
+@pytest.mark.parametrize("where", ["it.is_committed", "it.can_be_lost"])
+def test_a_step_keeps_no_committed_log_that_is_the_answer(where: str) -> None:
+    text = KNOWN_COMMIT.replace('value(it, "x") == "1"', where)
+    moment = start_lesson(text.replace("servers: all", "entries: S1 1-2")).session.moment
+    assert not any(isinstance(piece.look, BandLook) for piece in drawn_logs(moment))
 
 
 def test_no_text_names_a_server_that_the_stage_hides() -> None:

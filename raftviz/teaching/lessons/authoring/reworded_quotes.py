@@ -15,7 +15,7 @@ _FORMER_WORDS = (
     # The sides of a partition
     "of server servers running can cannot may still no commit commits elect",
     # The lines above the columns
-    "committed is was with as at client clients got told",
+    "committed to this is was with as at client clients got told",
     # Harm
     "led without lost executed again stored same different became log says sent missed first second",
     "empty config ✗ booked too early miscounted",

@@ -84,7 +84,8 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     """Return the outline of the tables of all stops. It has at least the room of ``least``."""
     whole, rows = _whole(tables), [row for table in tables for row in table.rows]
     head = min(max(_head_width(row.head) for row in rows), _WIDEST_HEAD)
-    if any(table.committed.last_index for table in tables):
+    has_band = _needs_band(tables)
+    if has_band:
         head = max(head, *[_width(words) + 1 for words in BAND_LABEL])
     lines = chain(
         (row.note.lines for row in rows if row.note),
@@ -97,13 +98,20 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         max(head + content_width(whole, has_machine=whole.is_machine_topic), line) + 1,
         max(head + content_width(whole, has_machine=whole.is_machine_topic or is_useful), line) + 1,
         max(map(_lines_below, rows)),
-        max(map(_heading_lines, tables)),
+        max(2 if has_band else 1, *map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
         note=0 if any(row.pointers or row.incoming for row in rows) else line / 2 + 2,
     )
     if least:
         needs = CardNeeds._make(map(max, needs, least))
     return CardsOutline(whole, needs, _steady_followers(rows))
+
+
+def _needs_band(tables: Sequence[LogsTable]) -> bool:
+    """Return whether to leave room for the committed log. This room must not answer a question."""
+    if any(table.hides_commits for table in tables):
+        return any(table.has_commits for table in tables)
+    return any(table.committed.last_index for table in tables)
 
 
 def _whole(tables: Sequence[LogsTable]) -> LogsTable:

@@ -5,6 +5,7 @@ import pytest
 from raftviz.raft.log import Log
 from raftviz.teaching.exams.question_part import MOST_ENTRIES
 from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.teaching.exams.rows import printed_rows, printed_tiles
 
@@ -21,6 +22,11 @@ def test_a_tile_tells_neither_a_command_nor_a_commit() -> None:
     assert {(tile.look.text, tile.look.commit) for tile in printed_tiles((1, 2))} == {
         ("", "hidden")
     }
+
+
+def test_even_equal_logs_have_no_committed_log_above_them() -> None:
+    rows = printed_rows({RowHead(f"S{at}"): Log.of_terms(1, 1) for at in (1, 2, 3)})
+    assert not any(isinstance(piece.look, BandLook | CommittedLook) for piece in rows)
 
 
 def test_a_message_without_entries_has_no_tiles() -> None:
