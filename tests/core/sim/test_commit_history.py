@@ -111,6 +111,9 @@ def test_a_leader_commits_a_different_entry_before_a_common_one() -> None:
 
 
 def test_a_follower_that_raises_its_commit_index_too_early_commits_nothing() -> None:
-    moves = "elect S1 with S2 S3; request x=1 to S1; compact S1; copy S1 -> S2 but lose response"
+    moves = (
+        "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; request x=2 to S1 from C2; "
+        "compact S1; copy S1 -> S4"
+    )
     moment = board(f"variant-on compact_uncommitted; {moves}").moment
-    assert (moment.state.hosts[2].server.commit_index, moment.committed.last_index) == (1, 0)
+    assert (moment.state.hosts[4].server.commit_index, moment.committed.last_index) == (2, 1)

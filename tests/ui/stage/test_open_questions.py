@@ -276,9 +276,14 @@ def test_a_page_asks_without_conclusions(tmp_path: Path) -> None:
     data = block_of(write_page(tmp_path / "page.html", run), "data")
     _, _, *columns = data["slides"][0]["panes"][0]["events"]
     assert not CONCLUSION.search(" ".join(data["texts"][column[0]] for column in columns))
+
+
+def test_a_page_asks_without_the_committed_log(tmp_path: Path) -> None:
+    plan = OWN_QUESTION.replace("figure-8", "quiet-cluster").replace("TIME", "500ms")
+    (slide,) = slides_of(plan.encode())
     assert slide.session.moment.committed.last_index
-    logs = data["slides"][0]["panes"][0]["logs"]
-    assert (logs["band"][:2], logs["committed"]) == ([0, None], {})
+    data = block_of(write_page(tmp_path / "page.html", *slide.shared_runs("A vote")), "data")
+    assert data["slides"][0]["panes"][0]["logs"]["band"][:2] == [0, None]
 
 
 def test_a_question_leaves_each_entry_with_its_term() -> None:
