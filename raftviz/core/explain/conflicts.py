@@ -13,6 +13,7 @@ import attrs
 from raftviz.core.explain.entry_words import quoted_command
 from raftviz.core.explain.harm import NO_HARM, Harm, Place
 from raftviz.core.explain.harm_text import contradiction, entry_words, promise, rival_words
+from raftviz.core.explain.member_changes import committed_changes
 from raftviz.core.explain.receipts import (
     Receipt,
     receipt_for,
@@ -519,16 +520,21 @@ class _Conflict:
         return next((key for key in keys if first.get(key) != second.get(key)), "")
 
     def _words(self, entry: Entry, rival: Entry | None = None) -> str:
-        words = _entry_name(entry)
-        is_alike = rival is not None and _entry_name(rival) == words and rival.term != entry.term
+        words = self._name(entry)
+        is_alike = rival is not None and self._name(rival) == words and rival.term != entry.term
         return f"{words} (t{entry.term})" if is_alike and self.moment.secrecy.shows_terms else words
+
+    def _name(self, entry: Entry) -> str:
+        """Name an entry as its tile does."""
+        change = dict(committed_changes(self.moment)).get(entry) if entry.configuration else None
+        return f"“{_short(change.labels[0])}”" if change else _entry_name(entry)
 
 
 def _entry_name(entry: Entry) -> str:
     if passenger_of(entry.text):
         return quoted_command(entry.text)
     # In a note, a list of members would read like a statement about these servers.
-    return _short(entry.text) if entry.configuration is None else "new config"
+    return _short(entry.text) if entry.configuration is None else "a member list"
 
 
 def _short(text: str) -> str:
