@@ -56,7 +56,8 @@ def _committed_title(table: LogsTable) -> str:
 def commit_words(table: LogsTable, picked: PickedCommit) -> str:
     """Describe a tile of the committed log."""
     entry = entry_of(table.committed, picked) or Entry(picked.index, 0, UNKNOWN_COMMAND)
-    title = _title(entry, table.rows[0].body.naming)
+    changes = tuple(change for other, change in table.committed_changes if other == entry)
+    title = _title(entry, table.rows[0].body.naming, changes)
     lines: list[Text] = [say("{row}: {title}", row=_committed_title(table), title=title)]
     if len(table.committed.entries_at(picked.index)) > 1:
         lines.append(

@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.core.explain.member_changes import change_between
 from raftviz.core.explain.message_words import stage_words
+from raftviz.core.session.selection import PickedCommit
 from raftviz.core.sim.secrecy import Secrecy, Viewpoint
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.quorum import Configuration
@@ -15,7 +16,7 @@ from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.logs.row_pieces import body_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
-from raftviz.ui.stage.logs.words import cards_text
+from raftviz.ui.stage.logs.words import cards_text, commit_words
 from raftviz.ui.stage.ring.token_faces import token_face
 from tests.core.sim.whiteboards import board
 from tests.ui.stage.logs.tables import pieces, table_at
@@ -74,6 +75,10 @@ def test_the_committed_log_names_changes_that_all_servers_have_compacted():
 def test_a_struck_tile_names_its_change():
     tiles = pieces(after(OVERWRITTEN), TileLook, WIDE)
     assert [tile.look.text for tile in tiles if tile.look.is_struck] == ["−S5"]
+
+
+def test_a_listener_hears_a_committed_change():
+    assert "removes the voter S5" in commit_words(table_at(after(RETURNED)), PickedCommit(2, 1))
 
 
 def test_a_listener_hears_the_change():
