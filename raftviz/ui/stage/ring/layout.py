@@ -11,6 +11,7 @@ from math import cos, hypot, pi, sin
 
 import attrs
 
+from raftviz.core.sim.clients.client_rows import FEW_CLIENTS
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -89,7 +90,10 @@ def layout(
     plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
     plan = attrs.evolve(plan, clients=pills)
-    return with_sides(plan, groups, order or with_neighbors(servers, groups), row.y + row.h + 3)
+    usual = _pills(row, range(FEW_CLIENTS), (), font).values()
+    starts = tuple([pill.at(0.5, 1) for pill in usual])
+    order = order or with_neighbors(servers, groups)
+    return with_sides(plan, groups, order, row.y + row.h + 3, starts)
 
 
 @lru_cache(maxsize=16)

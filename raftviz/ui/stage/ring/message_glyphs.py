@@ -65,7 +65,9 @@ def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
     if face.is_held:
         yield from glyphs.pause((left + 0.75 * font, 0), 0.33 * font, ink)
         left += MARK * font
-    if face.tag:
+    if face.tag and face.is_routine:  # A separate tag would seem to cover the heartbeat.
+        yield typeface.around(face.tag, ((left + right) / 2, 0), font, ink, bold=True)
+    elif face.tag:
         half = part_width(face.tag, font) / 2
         tag = Box.around(right - half, 0, half, face.half_h)
         yield Figure(rounded(tag, corner_of(face)), outline, theme.surface)

@@ -106,6 +106,7 @@ def _places(plan: RingLayout, server: int, usual: TallyForm) -> list[tuple[float
     # A lane that ends at a tear is too short for its token to avoid a tally.
     apart = [other for other in others if plan.are_apart(server, other)]
     torn = [lane_of(plan, server, other, is_cut=True).at(1) for other in apart]
+    lanes = [*_lane_points(plan, server, [other for other in others if other not in apart])]
     can_stack = usual.rows == 1 and usual.label_width > 0
     for form in {usual, usual._replace(is_stacked=can_stack)}:
         for box in plan.around_disc(server, *form.size):
@@ -113,11 +114,12 @@ def _places(plan: RingLayout, server: int, usual: TallyForm) -> list[tuple[float
                 continue
             dx, dy = LineSegment(x, y, *box.at(0.5, 0.5)).direction
             outwards = dx * out_x + dy * out_y
-            hides_lane = any(starmap(box.grown(2.5 * font, font).contains, torn))
+            hides_lane = any(starmap(box.grown(font, font / 2).contains, torn))
             if form.label_width and (outwards < -0.5 or hides_lane):
                 continue
             near = box.grown(1.5 * font, 0.8 * font)
             cost = sum([near.contains(*point) + box.contains(*point) for point in traffic]) / 2
+            cost += 2 * sum(starmap(box.contains, lanes))
             cost += _STACKING_COST * form.is_stacked - (2 if outwards > 0 else 12) * outwards
             # At a corner, or close to another disc, it is less clear whose tally this is.
             cost += 2 * abs(dx * dy) + 2 * min(box.distances(x, y)) / font
@@ -127,6 +129,14 @@ def _places(plan: RingLayout, server: int, usual: TallyForm) -> list[tuple[float
                 cost += 2 * sum([not side.faces(corner) for corner in box.corners])
             places.append((cost, form, box))
     return sorted(places)
+
+
+def _lane_points(plan: RingLayout, server: int, others: list[int]) -> Iterator[Point]:
+    """Yield points on the lanes between a server and its two nearest partners, which bulge out of the ring."""
+    center = plan.center(server)
+    for other in sorted(others, key=lambda other: dist(center, plan.center(other)))[:2]:
+        yield from lane_of(plan, server, other).points(12)[:8]
+        yield from lane_of(plan, other, server).points(12)[-8:]
 
 
 def _traffic(plan: RingLayout, server: int, ends: list[Point]) -> Iterator[Point]:

@@ -21,6 +21,9 @@ from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, line_height
 _CAPTIONS = (16.2, 1), (9.0, 2), (14.4, 1), (6.0, 2), (8.6, 1), (6.0, 1)
 """The forms of a side's words, the best one first: the width in text sizes, and the number of lines."""
 
+_CROSSING_COST = 5
+"""To avoid all lines of one client, the words accept a form that is worse by this number of ranks."""
+
 _CLEARANCE = 0.8
 """A tear keeps this fraction of the largest possible distance from the servers."""
 
@@ -30,8 +33,13 @@ _DEPTH = 0.65
 _CORNER, _STEPS = 10, 16
 
 
-def with_sides(plan: RingLayout, groups: Groups, order: Order, top: float) -> RingLayout:
-    """Return the layout with the servers in this order, and with the areas of the sides below ``top``."""
+def with_sides(
+    plan: RingLayout, groups: Groups, order: Order, top: float, clients: tuple[Point, ...] = ()
+) -> RingLayout:
+    """Return the layout with the servers in this order, and with the areas of the sides below ``top``.
+
+    The words of the sides avoid the lines that can lead from the places of ``clients`` to the servers.
+    """
     places = dict(zip(order, plan.servers.values(), strict=True))
     plan = attrs.evolve(plan, servers={server: places[server] for server in plan.servers})
     if not groups:
@@ -39,12 +47,17 @@ def with_sides(plan: RingLayout, groups: Groups, order: Order, top: float) -> Ri
     ground = Box(2, top, plan.width - 6, plan.footer.y - top - 2)
     owners = tuple([group for server in order for group in groups if server in group])
     spots = tuple(map(plan.center, order))
-    return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font))
+    return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients))
 
 
 @lru_cache(maxsize=64)
 def _areas(
-    owners: Groups, spots: tuple[Point, ...], ground: Box, reach: float, font: float
+    owners: Groups,
+    spots: tuple[Point, ...],
+    ground: Box,
+    reach: float,
+    font: float,
+    clients: tuple[Point, ...],
 ) -> tuple[SideArea, ...]:
     """Return an area for each run of neighbors. Only a planned side has several, and one has its words."""
     firsts = [at for at, owner in enumerate(owners) if owner != owners[at - 1]]
@@ -59,7 +72,7 @@ def _areas(
         between = sorted(filter(area.faces, edge), key=area.angle_of)
         area = attrs.evolve(area, outline=(rays[0][:2], start, *between, end))
         if not any(other.caption.h for other in areas if other.servers == area.servers):
-            captions = _captions(area, spots, ground.grown(-0.5 * font, -3), reach, font)
+            captions = _captions(area, spots, ground.grown(-0.5 * font, -3), reach, font, clients)
             free = (
                 box
                 for _, box in sorted(captions)
@@ -106,8 +119,24 @@ def _middle(points: Sequence[Point]) -> Point:
     return fmean(x for x, _ in points), fmean(y for _, y in points)
 
 
+def _crossings(box: Box, clients: Sequence[Point], spots: Sequence[Point]) -> int:
+    """Return how many straight lines from the clients down to the servers cross a box."""
+    count = 0
+    for (x, y), (to_x, to_y) in product(clients, spots):
+        if to_y > max(y, box.y):
+            slope = (to_x - x) / (to_y - y)
+            ends = x + slope * (box.y - y), x + slope * (min(to_y, box.y + box.h) - y)
+            count += min(ends) < box.x + box.w and max(ends) > box.x
+    return count
+
+
 def _captions(
-    area: SideArea, spots: tuple[Point, ...], room: Box, reach: float, font: float
+    area: SideArea,
+    spots: tuple[Point, ...],
+    room: Box,
+    reach: float,
+    font: float,
+    clients: Sequence[Point],
 ) -> Iterator[tuple[tuple[float, ...], Box]]:
     """Yield the boxes for the words of an area, with their costs.
 
@@ -133,7 +162,9 @@ def _captions(
                 # The lanes of the clients come from the upper left.
                 gain = away + font * (across + down) / _STEPS
                 hinders_tally = away < reach + 2 * font
-                yield (is_on_lanes, rank + 1.5 * hinders_tally, -gain), box
+                crossed = _crossings(box, clients, spots) / len(spots)
+                cost = rank + (4 if clients else 1.5) * hinders_tally + _CROSSING_COST * crossed
+                yield (is_on_lanes, cost, -gain), box
             else:
                 depth = min(tear.distance(*box.at(0.5, 0.5)) for tear in area.tears)
                 yield (is_on_lanes + 0.5, w * h, -depth), box

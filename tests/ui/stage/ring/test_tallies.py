@@ -12,6 +12,7 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.worlds import played
@@ -40,6 +41,11 @@ def with_variant(script, variant):
 
 def ring_at(moment, size=RING):
     return cluster_picture(still_frame(moment), size)
+
+
+def test_a_joint_tally_says_what_its_rows_count():
+    keys = [shape.key[:2] for shape, _, _ in shapes.tallies(ring_at(now(run_of(JOINT))).tallies)]
+    assert ("tally heading", "copies of #3") in keys
 
 
 def words_after(script, **changes):
