@@ -80,6 +80,8 @@ def badge_words(on: tuple[str, ...], *, are_named: bool) -> tuple[str, ...]:
         return (number,)
     label = f"{noun.capitalize()}{'' if len(on) == 1 else 's'}: "
     whole = label + short_titles(on, _LONGEST_BADGES[0] - len(label))
+    if noun == "bug" and ":" not in on[0]:
+        return whole, number  # The beginning of a title can describe correct behavior.
     # A condition needs its room more than a word that says what it is.
     label = "" if all(":" in name for name in on) else label
     shorter = (label + short_titles(on, longest - len(label)) for longest in _LONGEST_BADGES)

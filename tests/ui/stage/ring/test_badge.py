@@ -16,6 +16,10 @@ def test_the_badge_stays_inside_a_ring_that_is_only_a_sketch():
     assert box.x + box.w <= 150
 
 
+def test_the_title_of_a_bug_is_never_cut():
+    assert "…" not in "".join(badge_words(("commit_any_term",), are_named=True))
+
+
 def test_a_title_that_is_wider_than_the_ring_gets_two_lines():
     texts = badge_words(("vote_never_saved",), are_named=True)
     mark = mark_in(400, texts)
