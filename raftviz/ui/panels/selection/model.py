@@ -217,7 +217,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
 def _inspect_commit(moment: Moment, picked: selection.PickedCommit) -> Inspection:
     """Return the texts about an entry of the committed log. Perhaps no server has it any more."""
     committed, naming = moment.committed.log, moment.naming
-    place = say("entry {index} of the committed log", index=picked.index)
+    place = say("committed entry {index}", index=picked.index)
     if picked.term:
         place = say("{place}[ · <term> {term}]", place=place, term=picked.term)
     by: Text = "yes"

@@ -70,12 +70,13 @@ def _text(look: CommittedLook, width: float, typeface: Typeface) -> str:
 
 def _one_line(look: CommittedLook, index: str, width: float, typeface: Typeface) -> str:
     """Return index and command. In a narrow tile, a rival keeps its command, and other entries their index."""
-    starts = index, index.removeprefix("#")
     forms = (look.text,) if look.is_disputed else (look.text, *look.shorter)
-    texts = tuple(f"{start} {text}" for text in forms for start in starts)
+    texts = tuple(f"{index} {text}" for text in forms)
     if text := first_fitting(texts, look.size, width - 1, typeface):
         return text
     if look.is_disputed:
         return _text(look, width, typeface)
     rest = width - typeface.width(f"{index} ", look.size)
-    return text if look.is_command and rest >= _SHORTENED * look.size else index
+    if look.is_command and rest >= _SHORTENED * look.size:
+        return f"{index} {typeface.without_middle(look.text, look.size, rest - 1)}"
+    return index

@@ -73,6 +73,11 @@ def test_the_row_has_the_committed_entries_whatever_the_cards_hold(more, room):
     assert texts(after(f"{DISPUTED}; {more}"), room=room) == ["#1 x=A", "#2 x=C", "#3 x=D"]
 
 
+def test_a_low_tile_shortens_a_long_command():
+    (text,) = texts(after(COMMITTED.replace("x=A", f"x={'A' * 40}")), room=LOW_ROOM)
+    assert text == "#1 x…A"
+
+
 def test_an_entry_stays_although_all_logs_are_empty():
     assert texts(after(WIPED, SEATS)) == ["#1 Ann"]
 

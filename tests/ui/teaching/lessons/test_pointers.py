@@ -84,6 +84,7 @@ def test_drawn_things_pass(broken):
     drawn = links(
         "card:leader", "entry:S2 1-2", "entry:2", "value:S1", "value:S1 x=10", "timer:S2",
         "button:Show all tools", "text:S1 leader", "text:committed", "client:C1", "snapshot:S3",
+        "text:committed by a leader", "text:committed this",
     )  # fmt: skip
     task = CRASH.replace("Crash S2.", "[Crash](button:S2 Crash) S2.")
     assert broken(block("do", "compact S3") + drawn + task) == []
