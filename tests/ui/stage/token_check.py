@@ -49,7 +49,7 @@ def _content_faults(face, message, request, moment, has_words) -> Iterator[str]:
     entries = getattr(message, "entries", ())
     mark, texts = _expected(message, request, moment)
     if has_words:
-        if _indexes(face) != [entry.index for entry in entries]:
+        if _indexes(face, entries) != [entry.index for entry in entries]:
             yield "tiles"
         if not (_is_client_text(face.text, message) if texts is None else face.text in texts):
             yield "text"
@@ -64,9 +64,18 @@ def _content_faults(face, message, request, moment, has_words) -> Iterator[str]:
         yield "mark"
 
 
-def _indexes(face) -> list[int]:
-    ends = [re.findall(r"\d+", tile.text) for tile in face.tiles if tile.text]
-    return [index for end in ends for index in range(int(end[0]), int(end[-1]) + 1)]
+def _indexes(face, entries=()) -> list[int]:
+    """A tile without an index must stand in the place of an entry that changes the members."""
+    indexes = []
+    for text in (tile.text for tile in face.tiles if tile.text):
+        if text.startswith("#"):
+            ends = re.findall(r"\d+", text)
+            indexes += range(int(ends[0]), int(ends[-1]) + 1)
+        else:
+            at = len(indexes)
+            is_change = at < len(entries) and entries[at].configuration
+            indexes.append(entries[at].index if is_change else 0)
+    return indexes
 
 
 def _tag(flight, moment) -> str:
