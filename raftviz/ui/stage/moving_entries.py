@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.primitives import Figure, Point
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.commit_course import commit_course
+from raftviz.ui.stage.commit_course import CommitCourse, commit_course
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.pieces import CommittedLook
@@ -23,9 +23,9 @@ from raftviz.ui.stage.model.commit_motions import (
     remaining_way,
 )
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.exit_route import obstacles_in
 from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
@@ -47,7 +47,7 @@ class MovingEntries(QWidget):
         """The tiles that are on their way, with their present places on the stage."""
         self._commits: dict[CommitMotion, dict[CommittedLook, Box]] = {}
         self._commits_of: tuple[object, ...] = ()
-        self._tallies: dict[CommitMotion, tuple[Tally, ...]] = {}
+        self._courses: dict[tuple[CommitMotion, RingLayout], list[CommitCourse]] = {}
         self._gap = Box(0, 0, 0, 0)
         self._time_us = self._step_us = 0.0
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -76,16 +76,22 @@ class MovingEntries(QWidget):
         for motion, tiles in self._commits.items():
             if not ((rest := remaining_way(motion, frame)) and (picture := self._canvas.picture)):
                 continue
-            start = self._origin(frame, motion, picture.plan)
-            obstacles = tuple(obstacles_in(picture, motion.leader))
-            ring, side = Box(0, 0, *self._canvas.diagram_size), picture.plan.side_of(motion.leader)
+            if (motion, picture.plan) not in self._courses:
+                self._courses[motion, picture.plan] = [*self._new_courses(frame, motion, picture)]
+            courses = self._courses[motion, picture.plan]
             first = (1 - rest) * (1 + _DELAY * (len(tiles) - 1))
-            for at, (look, place) in enumerate(tiles.items()):
+            for at, look in enumerate(tiles):
                 if (part := max(0, first - _DELAY * at)) < 1:
-                    course = commit_course(
-                        start, ring, obstacles, self._gap, place, size=look.size, side=side
-                    )
-                    yield look, course.box_at(part)
+                    yield look, courses[at].box_at(part)
+
+    def _new_courses(
+        self, frame: StageFrame, motion: CommitMotion, picture: ClusterPicture
+    ) -> Iterator[CommitCourse]:
+        start = self._origin(frame, motion, picture.plan)
+        obstacles = tuple(obstacles_in(picture, motion.leader))
+        ring, side = Box(0, 0, *self._canvas.diagram_size), picture.plan.side_of(motion.leader)
+        for look, place in self._commits[motion].items():
+            yield commit_course(start, ring, obstacles, self._gap, place, size=look.size, side=side)
 
     def _find_commits(self, frame: StageFrame) -> None:
         """Group the visible tiles of the committed log by the event that has committed them."""
@@ -93,10 +99,10 @@ class MovingEntries(QWidget):
         if table is None:
             return
         grid = self._logs.grid
-        of = frame.state.moment.branch, frame.state.setting, table.committed, grid, x, y
+        of = frame.state.moment.branch, frame.state.details, table.committed, grid, x, y
         if of == self._commits_of:
             return
-        self._commits_of, self._commits, self._tallies = of, {}, {}
+        self._commits_of, self._commits, self._courses = of, {}, {}
         card, bottom = grid.card(grid.places.visible[0]), 0.0
         for look, box in committed_tiles(table, grid).items():
             bottom = max(bottom, box.y + box.h)
@@ -107,9 +113,7 @@ class MovingEntries(QWidget):
 
     def _origin(self, frame: StageFrame, motion: CommitMotion, plan: RingLayout) -> Point:
         """Return the center of the full tally. Without a tally, return a point beside the leader."""
-        if motion not in self._tallies:
-            self._tallies[motion] = full_tally(frame.state, motion)
-        if signs := tally_signs(plan, self._tallies[motion], frame.state.servers):
+        if signs := tally_signs(plan, full_tally(frame.state, motion), frame.state.servers):
             return signs[0].box.at(0.5, 0.5)
         x, y = plan.center(motion.leader)
         dx, dy = LineSegment(x, y, self._gap.x, self._gap.y).direction
