@@ -281,7 +281,7 @@
       const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.told, !this.point)) this.showLogs();
+      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.told, !this.point, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
       if (!playing && !this.isMoving) this.settled = count;
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
@@ -359,7 +359,7 @@
     }
 
     showLogs() {
-      const [board, { lists, rows, grid, ...logs }] = [this.boards.logs, this.logs];
+      const [board, { lists, rows, grid, ...logs }] = [this.boards.logs, this.showsPausedLogs ? this.pausedLogs : this.logs];
       const now = (track) => valueAt(track, this.count);
       const layer = (track, name, top = 0) => {
         for (const [symbol, x, y, index] of lists[now(track)]) board.put(symbol, x, top + y, index ? `${name}, entry ${index}: ` : "");
@@ -418,6 +418,12 @@
       return isAtRest && !playing ? this.rests[this.count] : undefined;
     }
 
+    /** Whether the cards omit what playback shows about the last milestone. See `PauseTracks`. */
+    get showsPausedLogs() {
+      if (playing || this.point || this.scroll !== null || !valueAt(this.hasPausedLogs, this.count)) return false;
+      return this.toldAge > 0 || this.told !== this.milestones[this.read - 1]?.[0];
+    }
+
     /** How long ago the event of the sentence has happened. */
     get toldAge() {
       const { told, count } = this;
@@ -440,11 +446,11 @@
       const tell = (told, weight, waiting = []) => Object.assign(this, { told, weight, waiting, since: now });
       if (!playing) {
         const [told, weight] = milestones[read - 1] ?? [0, data.plainWeight];
-        const isOwn = isDeciding() || ((isOnEvent || this.stops.includes(count)) && time === this.times[count]);
+        const isOwn = isDeciding() || ((isOnEvent || (!this.sinceNews && this.stops.includes(count))) && time === this.times[count]);
         const own = count - (hasPassedEvents ? Math.max(0, this.isVisible[count] - 1) : 0);
-        if (this.point) tell(this.point.told, this.point.told === told ? weight : data.plainWeight);
-        else if (isOwn && own !== told) tell(own, data.plainWeight);
-        else tell(told, weight);
+        const newest = this.sinceNews ? count - this.sinceNews[count] : told;
+        const chosen = this.point?.told ?? (isOwn ? own : newest);
+        tell(chosen, chosen === told ? weight : data.plainWeight);
       } else if (this.waiting.push(...milestones.slice(this.read, read))) {
         const last = this.waiting.at(-1);
         const best = this.waiting.reduce((one, other) => (other[1] >= one[1] ? other : one));

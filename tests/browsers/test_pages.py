@@ -37,6 +37,7 @@ from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, sta
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
+from tests.ui.teaching.share.test_pause_tracks import REPAIR
 from tests.ui.user import open_window
 
 __all__ = ["browser", "started"]  # fixtures
@@ -203,6 +204,17 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
     finally:
         if theme.dark:
             browser.close()
+
+
+def test_a_pause_during_a_repair_shows_the_cards_of_the_window(browser, tmp_path):
+    browser.resize(LAPTOP, ratio=2)
+    browser.open(write_page(tmp_path / "repair.html", whole(session_of(REPAIR))))
+    session = session_of(REPAIR)
+    for time_us in (ms(245), ms(300)):
+        browser.go_to(time_us)
+        browser.rest()
+        session.seek(time_us)
+        assert different_pixels(*logs(browser, frame_of(session))) == 0, time_us
 
 
 def test_servers_glide_as_in_the_window_and_then_come_to_rest(browser, eventful):

@@ -93,7 +93,7 @@ def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") ->
     else:
         point = event_point(explained, cursor.violations)
         if cursor.tells_news:
-            point = attrs.evolve(point, subject=_only_named(point))
+            point = attrs.evolve(point, subject=only_named(point))
     argument = point.subject.argument or shown_majorities(cursor.moment)
     return attrs.evolve(point, subject=replace(point.subject, argument=argument))
 
@@ -260,7 +260,7 @@ def _caption_point(
 # Find the things that the sentence names
 
 
-def _only_named(point: StagePoint) -> SentenceSubject:
+def only_named(point: StagePoint) -> SentenceSubject:
     """Limit the outlines to what the sentence names. A reported mistake keeps the marks of its report."""
     subject, phrase = point.subject, point.phrase
     if subject.argument or (point.explained and blamed_event(point.explained) is not None):

@@ -71,11 +71,15 @@ def told_news(moment: Moment) -> Moment:
     return moment_after(moment, max(worth_telling, key=rank, default=last.cause) + 1)
 
 
-def newest_news(moment: Moment, milestones: Milestones) -> Moment:
+def newest_news(
+    moment: Moment, milestones: Milestones, checked: dict[int, bool] | None = None
+) -> Moment:
     """Return the moment after the newest news, even if its step still waits for a disk write.
 
     A heartbeat counts only when it has changed something. A violation stays until the next milestone.
+    Calls for the same branch can share ``checked``, which remembers whether each searched event is news.
     """
+    checked = {} if checked is None else checked
     branch, count = moment.branch, moment.count
     milestone = milestones.newest(branch, count)
     known = milestone.number + 1 if milestone else 0
@@ -83,9 +87,11 @@ def newest_news(moment: Moment, milestones: Milestones) -> Moment:
         return moment_after(moment, known)
     later = milestones.minor_between(branch, known, count)
     for number in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
-        after = moment_after(moment, number + 1)
-        if not _ends_short_write(branch[number], after) and _has_news(after):
-            return after
+        if number not in checked:
+            after = moment_after(moment, number + 1)
+            checked[number] = not _ends_short_write(branch[number], after) and _has_news(after)
+        if checked[number]:
+            return moment_after(moment, number + 1)
     return moment_after(moment, known)
 
 

@@ -182,6 +182,8 @@ class SharedRun:
     closing: Cursor | None = None
     """In a step, the moment of the texts after the last question or task."""
     proof: tuple[str, ...] = ()
+    tells_news: bool = False
+    """Whether a pause tells the newest news, as in free play. Lessons and slides tell the last milestone."""
 
     @property
     def texts(self) -> list[str]:
@@ -249,7 +251,8 @@ def shared_session(
             f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter period"
         )
     secrecy = Secrecy(details=sides[0].spoilers.secrecy.details)
-    return SharedRun(title, stretches, is_whole=from_us is None and to_us is None, secrecy=secrecy)
+    is_whole = from_us is None and to_us is None
+    return SharedRun(title, stretches, is_whole=is_whole, secrecy=secrecy, tells_news=True)
 
 
 def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAILS) -> SharedRun:

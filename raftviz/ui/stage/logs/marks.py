@@ -26,17 +26,9 @@ OUTLINE = 3
 
 def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
     """Yield the outlines of the entries that the sentence names, and of those that a request compares."""
-    focus = table.focus
-    named = {(entry.index, entry.term) for entry in focus.entries if focus.is_outlined}
     for at in grid.places.visible:
         server, log = table.rows[at].server, table.rows[at].body.log
-        indexes = {index for holder, index in focus.copies if holder == server}
-        if server in focus.servers and named:
-            indexes.update(grid.indexes)
-        indexes = {index for index in indexes if (index, log.term_at(index)) in named}
-        if (check := focus.check) and server in (check.leader, check.follower):
-            indexes.add(check.index)
-        indexes = set(filter(focus.may_outline, indexes))
+        indexes = table.focus.outlined_indexes(server, log)
         if (check := table.selected_check) and server in (check.leader, check.follower):
             indexes.add(check.index)
         for index in sorted(indexes):

@@ -65,6 +65,7 @@ from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
+from raftviz.ui.teaching.share.pause_tracks import PauseTracks
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
@@ -195,7 +196,8 @@ class PageExport:
         stage = StageTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         stage.has_bug_badge = PagePart.BUG_BADGE in run.parts
         stage.is_quiet = bool(run.lesson)
-        sentences = SentenceTracks(self._texts, stretch)
+        sentences = SentenceTracks(self._texts, stretch, tells_news=run.tells_news)
+        pauses = PauseTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, bookmark), bookmark.name, bookmark.note, "bookmark")
             for bookmark in marks
@@ -217,13 +219,15 @@ class PageExport:
                 follow = all(
                     host.server.leader_id for host in shown.all_hosts.values() if host.is_up
                 )
-                sentences.note(
+                told = sentences.note(
                     moment.count - start.count,
                     moment,
                     violated,
                     lacks_leader=not leads,
                     all_follow=follow,
                 )
+                if run.tells_news:
+                    pauses.note(shown, told, *stage.noted_subjects[moment.count])
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
                     point = point_at(moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT)
                     rests[moment.count - start.count] = sentences.rest(point) | stage.rest(
@@ -248,6 +252,7 @@ class PageExport:
         return {
             **sentences.data,
             **stage.data,
+            **(pauses.data if run.tells_news else {}),
             "rests": rests,
             "panels": (yield from self._panels(run, stretch)),
             "timelines": charts,

@@ -18,7 +18,7 @@ from raftviz.core.explain.point import StagePoint, point_at
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests
-from raftviz.core.session.news import is_news, matters, told_news
+from raftviz.core.session.news import is_news, matters, newest_news, told_news
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
@@ -48,8 +48,8 @@ _Texts = tuple[int, int, int, int, int]
 class SentenceTracks:
     """Collects the texts about each event. Call ``note`` for each moment, in order."""
 
-    def __init__(self, texts: Table, stretch: Stretch) -> None:
-        self._texts, self._stretch = texts, stretch
+    def __init__(self, texts: Table, stretch: Stretch, *, tells_news: bool = False) -> None:
+        self._texts, self._stretch, self._tells_news = texts, stretch, tells_news
         self._milestones = milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
         self._told = {
@@ -67,7 +67,7 @@ class SentenceTracks:
         self._events: list[tuple[int, ...]] = []
         self._is_visible: list[int] = []
         """0 if the step buttons skip an event. Otherwise 1, plus the number of events since the one that they tell."""
-        self._repeated: dict[object, _Texts] = {}
+        self._repeated: dict[object, tuple[Headline, _Texts]] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
         self._secret: dict[bool, Moment] = {}
@@ -101,13 +101,22 @@ class SentenceTracks:
         *,
         lacks_leader: bool,
         all_follow: bool = False,
-    ) -> None:
-        """Add the texts after the first ``count`` events of the page. The last one ``violated`` properties."""
+    ) -> Headline:
+        """Add the texts after the first ``count`` events of the page, and return the sentence.
+
+        The last of these events has ``violated`` properties.
+        """
         last = moment.last
         if moment.secrecy.hides_conclusions:
             self._secret[moment.secrecy.shows_only_facts] = moment
-        if not count or moment.network.is_whiteboard:
-            texts = self._about(self._milestones.told_moment(moment), violated, has_steps=True)
+        if not count and self._tells_news and not moment.network.is_whiteboard:
+            told, texts = self._about(
+                newest_news(moment, self._milestones), violated, has_steps=True
+            )
+        elif not count or moment.network.is_whiteboard:
+            told, texts = self._about(
+                self._milestones.told_moment(moment), violated, has_steps=True
+            )
         elif last and self._is_repeated(moment, last) and not violated:
             key = (
                 last.because[0].reason.id,
@@ -116,10 +125,10 @@ class SentenceTracks:
             )
             if key not in self._repeated:
                 self._repeated[key] = self._about(moment, (), has_steps=False)
-            texts = self._repeated[key]
+            told, texts = self._repeated[key]
         else:
             has_steps = self._has_all_steps or moment.count in self._detailed
-            texts = self._about(moment, violated, has_steps=has_steps)
+            told, texts = self._about(moment, violated, has_steps=has_steps)
         is_visible = not count or bool(violated) or is_news(moment)
         passed = moment.count - told_news(moment).count if is_visible and not violated else 0
         self._is_visible.append(is_visible + min(passed, count))
@@ -129,6 +138,7 @@ class SentenceTracks:
         if not (lacks_leader or all_follow):  # Only a server without a leader wants an election.
             remark = protection_note(moment)
         self._silence.note(count, self._texts.number(remark) if remark else 0)
+        return told
 
     def rest(self, point: StagePoint) -> dict[str, object]:
         """Return the event that a resting point tells, and its texts."""
@@ -136,7 +146,7 @@ class SentenceTracks:
         sentence, empty = self._texts.number(told.sentence), self._texts.number("")
         if explained is None:
             return {"told": 0, "texts": (Notability.ROUTINE, sentence, empty, empty, empty)}
-        level, _, *reasons = self._about(
+        _, (level, _, *reasons) = self._about(
             explained, [told.violation] if told.violation else [], has_steps=True
         )
         return {
@@ -154,7 +164,9 @@ class SentenceTracks:
             return False
         return is_routine and len(because) == 1 and because[0].reason.id in _REPEATED
 
-    def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
+    def _about(
+        self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool
+    ) -> tuple[Headline, _Texts]:
         secrecy, number = moment.secrecy, self._texts.number
         last = None if secrecy.shows_only_facts else moment.last
         if secrecy.shows_only_facts and rests(moment):
@@ -173,7 +185,7 @@ class SentenceTracks:
         told = attrs.evolve(told, phrase=moment.naming.renamed(told.phrase))
         details = moment.naming.renamed(details)
         level = notability(last) if last else Notability.ROUTINE
-        return (
+        return told, (
             Notability.VIOLATION if told.is_violation else level,
             number(told.sentence),
             number(told.section),

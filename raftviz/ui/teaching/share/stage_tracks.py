@@ -47,6 +47,8 @@ class StageTracks:
         self.has_bug_badge = True
         self.is_quiet = False
         """Whether the stage leaves all sentences and outlines to a lesson."""
+        self.noted_subjects: dict[int, tuple[SentenceSubject, SentenceSubject]] = {}
+        """For each count in the last call of ``noting``, the subjects of its event and of the logs."""
         self._subjects = Track()
         self._state: StageState | None = None
         self._violations: tuple[Violation, ...] = ()
@@ -70,7 +72,7 @@ class StageTracks:
     def rest(self, subject: SentenceSubject, state: StageState) -> dict[str, object]:
         """Return what the stage marks and draws at a resting point whose moment has been noted."""
         return {
-            "subject": _outlined(self._shown(subject), state),
+            "subject": outlined(self._shown(subject), state),
             "groups": self.diagram.groups(subject, state),
             "fields": self.diagram.messages.fields(subject, state),
         }
@@ -102,8 +104,9 @@ class StageTracks:
                 subject = milestone_subject(moment, self._milestones.get(count), violated)
                 if violated or count in self._told:
                     self._told_subject = subject
-            self._subjects.note(count - start, _outlined(self._shown(subject), state))
+            self._subjects.note(count - start, outlined(self._shown(subject), state))
             steps.append((count - start, state, subject, self._told_subject))
+        self.noted_subjects = {start + count: (own, told) for count, _, own, told in steps}
         yield
         self.diagram.note([(count, state, subject) for count, state, subject, _ in steps])
         yield
@@ -113,7 +116,7 @@ class StageTracks:
         return [step[1] for step in steps]
 
 
-def _outlined(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:
+def outlined(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:
     """Return the actors of a subject, and the first and the last index of its entries, unless they are deleted.
 
     A resting point instead lists the server and the index of each marked entry.

@@ -13,7 +13,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
-from raftviz.raft.log import Entry
+from raftviz.raft.log import Entry, Log
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_in
 from raftviz.ui.stage.model.state import StageState
 
@@ -45,9 +45,17 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     is_outlined: bool = True
     named_indexes: frozenset[int] | None = None
 
-    def may_outline(self, index: int) -> bool:
-        """Return whether the sentence permits an outline in the column of an index."""
-        return self.named_indexes is None or index in self.named_indexes
+    def outlined_indexes(self, server: int, log: Log) -> set[int]:
+        """Return the indexes that the sentence outlines in the log of a server."""
+        indexes = {
+            entry.index
+            for entry in (self.entries if self.is_outlined else ())
+            if server in self.servers or (server, entry.index) in self.copies
+            if log.term_at(entry.index) == entry.term
+        }
+        if (check := self.check) and server in (check.leader, check.follower):
+            indexes.add(check.index)
+        return indexes if self.named_indexes is None else indexes & self.named_indexes
 
     @property
     def compared(self) -> list[int]:

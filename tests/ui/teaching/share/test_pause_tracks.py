@@ -1,0 +1,60 @@
+"""The paused page of a run tells the same event as the window, with the same marks."""
+
+import pytest
+
+from raftviz.core.explain.point import shown_point
+from raftviz.core.sim.host import shown_log
+from raftviz.core.sim.units import ms
+from raftviz.ui.stage.model.cards.focus import focus_of
+from raftviz.ui.stage.model.state import stage_state
+from tests.ui.teaching.share.pages import block_of, session_of, whole, write_page
+from tests.ui.teaching.share.test_tracks import value_at
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]
+
+REPAIR = """cluster 3 seed=3
+timeout S1
+at 50ms partition S1
+request lost=1 to S1 from C2
+timeout S2
+at 100ms request y=2 to S2 from C1
+at 150ms timeout S3
+at 200ms heal
+at 400ms
+"""
+
+
+@pytest.fixture(scope="module")
+def pane(qapp, tmp_path_factory):
+    path = write_page(tmp_path_factory.mktemp("pages") / "run.html", whole(session_of(REPAIR)))
+    return block_of(path, "data")["slides"][0]["panes"][0]
+
+
+def test_a_pause_tells_the_event_that_the_window_tells(pane):
+    session = session_of(REPAIR)
+    for time_us in range(1, ms(400), 500):
+        session.seek(time_us)
+        assert session.count - pane["sinceNews"][session.count] == session.told_moment.count
+
+
+def test_each_event_has_the_outlines_of_the_window(pane):
+    session = session_of(REPAIR)
+    for number in range(len(session.branch)):
+        session.seek_event(number)
+        subject, state = shown_point(session, session.moment).subject, stage_state(session.moment)
+        places = [
+            [server, index]
+            for server, host in state.cluster.hosts.items()
+            for index in sorted(focus_of(state, subject).outlined_indexes(server, shown_log(host)))
+        ]
+        actors, *entries = value_at(pane["subjects"], number + 1)
+        assert actors == ([*subject.actors] if subject.is_outlined else []), number
+        assert entries == ([0, 0, places] if places else []), number
+
+
+def test_the_page_of_a_period_begins_with_the_newest_news(tmp_path):
+    session = session_of(REPAIR)
+    data = block_of(write_page(tmp_path / "end.html", whole(session, ms(275), ms(285))), "data")
+    session.seek(ms(275))
+    sentence = data["texts"][data["slides"][0]["panes"][0]["events"][2][0]]
+    assert sentence == shown_point(session, session.told_moment).headline.sentence
