@@ -36,8 +36,7 @@ from tests.browsers.browser import LAPTOP, PHONE, Browser
 from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
-from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
-from tests.ui.teaching.share.test_pause_tracks import REPAIR
+from tests.ui.teaching.share.pages import REPAIR, session_of, step_of, whole, write_page
 from tests.ui.user import open_window
 
 __all__ = ["browser", "started"]  # fixtures

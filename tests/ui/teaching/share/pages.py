@@ -2,6 +2,7 @@
 
 import json
 import re
+from bisect import bisect_right
 from pathlib import Path
 from typing import Any
 
@@ -69,3 +70,19 @@ branch "drop" from "votes"
 drop RequestVote S1 -> S2
 """
 """A run with two forks in its first branch, and one more in the branch “crash”."""
+
+REPAIR = """cluster 3 seed=3
+timeout S1
+at 50ms partition S1
+request lost=1 to S1 from C2
+timeout S2
+at 100ms request y=2 to S2 from C1
+at 150ms timeout S3
+at 200ms heal
+at 400ms
+"""
+
+
+def value_at(track, count: int):
+    at = bisect_right(track[::2], count)
+    return track[2 * at - 1] if at else 0

@@ -7,21 +7,9 @@ from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.state import stage_state
-from tests.ui.teaching.share.pages import block_of, session_of, whole, write_page
-from tests.ui.teaching.share.test_tracks import value_at
+from tests.ui.teaching.share.pages import REPAIR, block_of, session_of, value_at, whole, write_page
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]
-
-REPAIR = """cluster 3 seed=3
-timeout S1
-at 50ms partition S1
-request lost=1 to S1 from C2
-timeout S2
-at 100ms request y=2 to S2 from C1
-at 150ms timeout S3
-at 200ms heal
-at 400ms
-"""
 
 
 @pytest.fixture(scope="module")

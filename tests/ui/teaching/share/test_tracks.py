@@ -1,7 +1,6 @@
 """The tracks of a shared page store only changes, and still show the same as the window after each event."""
 
 import re
-from bisect import bisect_right
 from unittest.mock import Mock
 
 import attrs
@@ -31,7 +30,7 @@ from raftviz.ui.teaching.share import log_tracks, sentence_tracks
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
-from tests.ui.teaching.share.pages import session_of, whole
+from tests.ui.teaching.share.pages import session_of, value_at, whole
 
 pytestmark = pytest.mark.usefixtures("qapp")
 
@@ -104,11 +103,6 @@ def stretch_of(run: str):
         return whole(session_of(run)).stretches[0]
     session = open_session(run)
     return whole(session, 0, min(session.end_of(session.branch), ms(1200))).stretches[0]
-
-
-def value_at(track, count: int):
-    at = bisect_right(track[::2], count)
-    return track[2 * at - 1] if at else 0
 
 
 SCRIPTS = {
