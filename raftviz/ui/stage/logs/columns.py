@@ -153,7 +153,11 @@ def shown_indexes(
     # As in the figures of the paper, narrow tiles show only their terms.
     rest = room.width - (len(marked) * (_MARKED - _THINNEST) * size if marked[1:] else 0)
     if conflicts and _width(room, range(first, last + 1), narrow, last) <= rest:
-        return everything if last * narrow <= rest else range(first, last + 1)
+        # Names matter more than the beginning on which all logs agree.
+        name = _NAMED * size + room.term
+        saves_names = _width(room, range(first, last + 1), name, last) <= rest < last * name
+        is_folded = last * narrow > rest or (saves_names and tight > name)
+        return range(first, last + 1) if is_folded else everything
     chosen: set[int] = set()
     for index in wanted:
         if not chosen or _width(room, chosen | {index}, narrow, last) <= room.width:

@@ -65,6 +65,9 @@ def _text(look: CommittedLook, width: float, typeface: Typeface) -> str:
     """Return the command, or the term if the command has no room. Only a user's command can be shortened."""
     if look.is_command and width >= _SHORTENED * look.size:
         return look.text
+    if look.is_command and look.short_text and not look.is_disputed:
+        # A few short names among the terms would look like another kind of entry.
+        return first_fitting((look.short_text,), look.size, width, typeface)
     return first_fitting((look.text, *look.shorter, look.short_text), look.size, width, typeface)
 
 

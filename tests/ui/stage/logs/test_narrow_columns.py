@@ -1,0 +1,25 @@
+"""What gives way if logs with a conflict are too long for their cards."""
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.logs.columns import ColumnRoom, shown_indexes
+from raftviz.ui.stage.logs.committed_glyphs import draw_committed
+from raftviz.ui.stage.logs.pieces import CommittedLook
+from tests.ui.fixed_typeface import FixedTypeface
+
+ROOM = ColumnRoom(left=0, width=340, size=12, fold=20, tight=43)
+
+
+def test_the_common_beginning_folds_before_tiles_lose_their_names():
+    assert shown_indexes(ROOM, 14, (8,), []) == range(7, 15)
+
+
+def test_nothing_folds_if_the_names_would_still_not_fit():
+    assert shown_indexes(ROOM, 14, (3,), []) == range(1, 15)
+
+
+def test_a_narrow_committed_tile_has_its_term_even_if_its_command_is_short():
+    look = CommittedLook(3, 1, "Al", 12, short_text="t1", is_command=True)
+    drawing = draw_committed(look, Box(0, 0, 22, 36), LIGHT, FixedTypeface())
+    assert [part.text for part in drawing if isinstance(part, Label)] == ["#3", "t1"]
