@@ -70,7 +70,7 @@ def test_a_used_stage_has_only_the_texts_of_a_fresh_cluster_with_the_same_log():
     leader = used.state.hosts[2].server
     log = Log(replace(it, command=it.command and Command(it.command.text)) for it in leader.log)
     start = dict.fromkeys(range(1, 6), Persistent(leader.current_term, 0, log))
-    fresh = a_world(5, start=start, options=Options(machine="seats"))
+    fresh = a_world(5, members=4, start=start, options=Options(machine="seats"))
     do(fresh, "timeout S2")
     run(fresh, 300)
     assert kinds(used) - kinds(now(fresh)) - {"tickets", "t9 ↺", *NAMES} == {"got seat 9"}

@@ -185,7 +185,8 @@ ARC_RADIUS, THICK = 50, 3.3
     "left", [0.0, 0.02, 0.12, 0.13, 0.25, 0.3, 0.4, 0.5, 0.63, 0.75, 0.88, 1.0]
 )
 def test_a_timer_arc_made_of_sprites_equals_an_arc_drawn_by_qt(left: float, ratio: float) -> None:
-    face = ServerFace("S1", 1, "follower", Status.UP, ARC_RADIUS, 13)
+    # The limit for differences is that of orange, the color of term 2.
+    face = ServerFace("S1", 2, "follower", Status.UP, ARC_RADIUS, 13)
     used, sprites, drawn = (
         Atlas(LIGHT, "", ratio),
         new_image(160, 160, ratio),

@@ -142,7 +142,9 @@ def test_committed_entries_keep_their_terms(tmp_path):
     end = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES)[-1]["rest"]
     # A state machine with one value has only one figure and one text.
     texts = [symbol for symbol in drawn_texts(tmp_path, end) if len(symbol) > 2]
-    assert {"t2" in tile for tile in texts if {"x=41", "x=42"} & {*tile}} == {True}
+    # A tile of the committed log has its index instead of its term.
+    in_cards = [tile for tile in texts if not str(tile[1]).startswith("#")]
+    assert {"t2" in tile for tile in in_cards if {"x=41", "x=42"} & {*tile}} == {True}
 
 
 @pytest.mark.slow
