@@ -73,7 +73,7 @@ def _hears(moment: Moment, host: Host, leader: Server) -> bool:
 
 
 def _refuses(moment: Moment, follower: Server, candidate: Server) -> bool:
-    """Return whether a candidate asks a follower in vain, because the follower hears from its leader."""
+    """Return whether a candidate is refused by a follower that hears from its leader."""
     cluster = cluster_at(moment, candidate.id)
     is_asked = cluster.configuration_of(candidate).has_vote(follower.id)
     if not is_asked or moment.network.loses_all(candidate.id, follower.id):

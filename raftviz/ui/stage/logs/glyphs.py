@@ -17,12 +17,11 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
 )
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.bug_badge import RulesMark, draw_rules_mark
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.committed_glyphs import draw_band, draw_committed
 from raftviz.ui.stage.model.cards.notes import wordings
-from raftviz.ui.stage.ring.glyphs import rules_mark
-from raftviz.ui.stage.ring.symbol_data import RulesMark
 
 _POINTERS = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),
@@ -46,7 +45,9 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             inner = box.grown(-BADGE, -BADGE)
             yield from answer_ring(inner, mark, theme, corner_of(inner))
         case pieces.BadgeLook(words, size):
-            yield from rules_mark(RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5))
+            yield from draw_rules_mark(
+                RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5)
+            )
         case pieces.HeadLook():
             yield from cards.draw_head(look, box, theme, typeface)
         case pieces.NoteLook():

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.bug_badge import rules_mark
 from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.marks import subject_marks
@@ -30,7 +31,6 @@ from raftviz.ui.stage.logs.pieces import (
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
 from raftviz.ui.stage.model.cards.table import LogsTable
-from raftviz.ui.stage.ring.signs import rules_mark
 
 _KNOWN = TileLook(0, has_term=False, commit="known")
 _OPEN = TileLook(0, has_term=False, commit="open")

@@ -176,24 +176,6 @@ def _zigzag(line: LineSegment, size: float) -> Iterator[Point]:
         yield x - aside * dy, y + aside * dx
 
 
-def rules_mark(
-    mark: symbol_data.RulesMark,
-    theme: Theme,
-    typeface: Typeface,
-    center: tuple[float, float] = (0, 0),
-) -> Drawing:
-    """Draw the badge that appears while deliberate bugs are enabled: a broken line and a text."""
-    (x, y), w, h, size = center, mark.box.w, mark.box.h, mark.size
-    outline = Stroke(theme.text, theme.stroke)
-    yield Figure(rounded(Box.around(x, y, w / 2, h / 2), min(0.5 * h, size)), outline, theme.raised)
-    left = x - w / 2 + 0.75 * size, y
-    line = polylines(((0, 0.16), (0.42, -0.16)), ((0.72, 0.16), (1.14, -0.16)), size=size, at=left)
-    yield Figure(line, round_stroke(theme.text, 0.15 * size))
-    for at, words in enumerate(mark.lines):
-        down = (at + 0.5 - len(mark.lines) / 2) * line_height(size)
-        yield typeface.around(words, (x + 0.75 * size, y + down), size, theme.text)
-
-
 def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw a client: its name, and below it what it waits for or got. A broken receipt is red."""
     (wide, high), state, size = sign.half, sign.client, small_font(sign.font)

@@ -15,15 +15,14 @@ from raftviz.core.sim.clients.client_rows import FEW_CLIENTS
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.bug_badge import BADGE_LINE, even_lines
 from raftviz.ui.stage.model.ring_order import Order, with_neighbors
 from raftviz.ui.stage.model.state import RingOutline
 from raftviz.ui.stage.ring.layout_types import (
-    BADGE_LINE,
     SMALLEST_FONT,
     Ring,
     RingLayout,
     RingPosition,
-    even_lines,
     line_height,
     rim_room,
 )

@@ -1,8 +1,6 @@
 """The types that describe a layout of the cluster diagram."""
 
-from functools import lru_cache
 from math import atan2, hypot, sqrt, tau
-from textwrap import wrap
 from typing import NamedTuple
 
 import attrs
@@ -19,17 +17,6 @@ CROWNED_RADIUS = 2.0
 
 _GAP = 6.0
 """The distance in pixels between a disc and its tally or label, which leaves room for an outline."""
-
-BADGE_LINE = 1.3
-"""The height of a line in the badge of bugs, as a multiple of the text size."""
-
-
-@lru_cache(maxsize=64)
-def even_lines(text: str, most: int) -> tuple[str, ...]:
-    """Break a text between its words into at most this number of lines of similar length."""
-    widths = range(max(1, len(text) // most), len(text))
-    tries = (wrap(text, wide, break_long_words=False, break_on_hyphens=False) for wide in widths)
-    return next((tuple(lines) for lines in tries if len(lines) <= most), (text,))
 
 
 def small_font(font: float) -> float:

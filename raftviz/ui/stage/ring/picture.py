@@ -8,6 +8,7 @@ import msgspec
 
 from raftviz.core.session import selection
 from raftviz.ui.base.theme.answer_mark import AnswerMark
+from raftviz.ui.stage.bug_badge import RulesMark
 from raftviz.ui.stage.ring.group_areas import GroupsSign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
@@ -15,7 +16,6 @@ from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LaneSign, LossS
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     LinkSign,
-    RulesMark,
     ServerSign,
     SideSign,
     Sign,

@@ -14,6 +14,7 @@ from raftviz.core.session.selection import (
     PickedMessage,
     PickedServer,
 )
+from raftviz.ui.stage.bug_badge import rules_mark
 from raftviz.ui.stage.model.messages import LostMessage
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring import RingState
@@ -179,7 +180,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
         clients,
         signs.side_signs(plan, ring),
         tuple(links),
-        signs.rules_mark(plan.footer, plan.font, ring.occupants.bug_words),
+        rules_mark(plan.footer, plan.font, ring.occupants.bug_words),
         groups_sign(plan, ring.majorities, tallies) if ring.majorities else None,
         tallies=tallies,
         subjects=tuple(dict.fromkeys(subjects)),

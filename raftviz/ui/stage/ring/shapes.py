@@ -23,6 +23,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
 )
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.bug_badge import draw_rules_mark
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
 from raftviz.ui.stage.ring.lanes import Lane
@@ -229,7 +230,7 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
         label = text, box, picture.plan.font
         yield _placed(box, label, partial(glyphs.server_label, *label), text)
     if rules := picture.rules:
-        yield _placed(rules.box.grown(2, 2), rules, partial(glyphs.rules_mark, rules), rules.words)
+        yield _placed(rules.box.grown(2, 2), rules, partial(draw_rules_mark, rules), rules.words)
 
 
 def side_captions(picture: ClusterPicture) -> Iterator[Placed]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from raftviz.core.sim.host import Status
-from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
+from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Stripes, first_with_color
 from raftviz.ui.stage.model.clients import ClientState
@@ -18,7 +18,6 @@ from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     LinkSign,
-    RulesMark,
     ServerFace,
     ServerSign,
     SideSign,
@@ -142,16 +141,3 @@ def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[L
         client, server = sign.client.id, sign.client.contact
         if sign.client.asked and plan.side_of(server):
             yield LinkSign(client, server, lane_of(plan, client, server), "contact", plan.token)
-
-
-def rules_mark(room: Box, size: float, texts: tuple[str, ...]) -> RulesMark | None:
-    """Return the badge for the enabled bugs, with the first text that fits. Without a text, return None."""
-    for words in texts:
-        lines = RulesMark(words, room, size).lines
-        wide = max(text_width(line, size) for line in lines) + 2.9 * size
-        if wide <= room.w:
-            return RulesMark(words, room._replace(w=wide), size)
-        if words is texts[-1]:
-            scale = room.w / wide
-            return RulesMark(words, room._replace(h=scale * room.h), scale * size)
-    return None

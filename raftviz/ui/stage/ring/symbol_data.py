@@ -19,10 +19,8 @@ from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import (
-    BADGE_LINE,
     CROWNED_RADIUS,
     SideArea,
-    even_lines,
     small_font,
 )
 
@@ -246,17 +244,3 @@ class LinkSign:
     def picked(self) -> selection.PickedLink:
         """The link that this symbol shows."""
         return selection.PickedLink(min(self.source, self.target), max(self.source, self.target))
-
-
-@attrs.frozen
-class RulesMark:
-    """The badge that says which deliberate bugs are enabled: its text, box and text size."""
-
-    words: str
-    box: Box
-    size: float
-
-    @property
-    def lines(self) -> tuple[str, ...]:
-        """The text, in as many lines as the box has room for."""
-        return even_lines(self.words, max(1, int(self.box.h / (BADGE_LINE * self.size))))

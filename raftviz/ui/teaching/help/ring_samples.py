@@ -10,6 +10,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
+from raftviz.ui.stage.bug_badge import RulesMark
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally, TallyRow
@@ -160,6 +161,6 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "cut:one way": _link("cut", one_way=True),
     "slow:both": _link("slow"),
     "slow:one way": _link("slow", one_way=True),
-    "rules": _cluster(rules=symbols.RulesMark("Bug: name", Box(4, _Y - 11, WIDTH - 8, 22), _FONT)),
+    "rules": _cluster(rules=RulesMark("Bug: name", Box(4, _Y - 11, WIDTH - 8, 22), _FONT)),
 }
 """The picture of each symbol of the ring, by its id in the legend."""

@@ -2,8 +2,8 @@
 
 from raftviz.core.explain.bug_text import badge_words
 from raftviz.raft.variants import VARIANTS
+from raftviz.ui.stage.bug_badge import rules_mark
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.signs import rules_mark
 
 
 def mark_in(width, texts, text_scale=1.0):

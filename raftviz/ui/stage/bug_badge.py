@@ -1,0 +1,74 @@
+"""The badge that names the enabled bugs. It stands below the ring, or else below the cards."""
+
+from functools import lru_cache
+from textwrap import wrap
+
+import attrs
+
+from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    Typeface,
+    polylines,
+    round_stroke,
+    rounded,
+)
+from raftviz.ui.base.theme.theme import Theme
+
+BADGE_LINE = 1.3
+"""The height of a line in the badge of bugs, as a multiple of the text size."""
+
+
+@lru_cache(maxsize=64)
+def even_lines(text: str, most: int) -> tuple[str, ...]:
+    """Break a text between its words into at most this number of lines of similar length."""
+    widths = range(max(1, len(text) // most), len(text))
+    tries = (wrap(text, wide, break_long_words=False, break_on_hyphens=False) for wide in widths)
+    return next((tuple(lines) for lines in tries if len(lines) <= most), (text,))
+
+
+@attrs.frozen
+class RulesMark:
+    """The badge that says which deliberate bugs are enabled: its text, box and text size."""
+
+    words: str
+    box: Box
+    size: float
+
+    @property
+    def lines(self) -> tuple[str, ...]:
+        """The text, in as many lines as the box has room for."""
+        return even_lines(self.words, max(1, int(self.box.h / (BADGE_LINE * self.size))))
+
+
+def rules_mark(room: Box, size: float, texts: tuple[str, ...]) -> RulesMark | None:
+    """Return the badge for the enabled bugs, with the first text that fits. Without a text, return None."""
+    for words in texts:
+        lines = RulesMark(words, room, size).lines
+        wide = max(text_width(line, size) for line in lines) + 2.9 * size
+        if wide <= room.w:
+            return RulesMark(words, room._replace(w=wide), size)
+        if words is texts[-1]:
+            scale = room.w / wide
+            return RulesMark(words, room._replace(h=scale * room.h), scale * size)
+    return None
+
+
+def draw_rules_mark(
+    mark: RulesMark,
+    theme: Theme,
+    typeface: Typeface,
+    center: tuple[float, float] = (0, 0),
+) -> Drawing:
+    """Draw the badge that appears while deliberate bugs are enabled: a broken line and a text."""
+    (x, y), w, h, size = center, mark.box.w, mark.box.h, mark.size
+    outline = Stroke(theme.text, theme.stroke)
+    yield Figure(rounded(Box.around(x, y, w / 2, h / 2), min(0.5 * h, size)), outline, theme.raised)
+    left = x - w / 2 + 0.75 * size, y
+    line = polylines(((0, 0.16), (0.42, -0.16)), ((0.72, 0.16), (1.14, -0.16)), size=size, at=left)
+    yield Figure(line, round_stroke(theme.text, 0.15 * size))
+    for at, words in enumerate(mark.lines):
+        down = (at + 0.5 - len(mark.lines) / 2) * round(BADGE_LINE * size)
+        yield typeface.around(words, (x + 0.75 * size, y + down), size, theme.text)
