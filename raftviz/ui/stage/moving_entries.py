@@ -1,39 +1,42 @@
-"""Shows the entries that move from the leader's tally in the ring to the committed log above the cards."""
+"""Shows the entries that move from the leader's tally in the ring to the committed log above the cards.
+
+The committed log has an entry from its commit on, because a ticket can arrive before the motion ends.
+The moving tile is a copy that lands on it.
+"""
 
 from collections.abc import Iterator
+from functools import partial
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.entry_tile import corner_of
 from raftviz.ui.base.theme.geometry import Box, LineSegment
-from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
-from raftviz.ui.base.theme.primitives import Figure, Point
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, box_of, paint_primitives
+from raftviz.ui.base.theme.primitives import Figure, Point, Stroke, rounded
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.commit_course import CommitCourse, commit_course
+from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
+from raftviz.ui.stage.commit_course import CommitCourse, Discs, commit_course
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.logs.widget import LogsView
-from raftviz.ui.stage.model.commit_motions import (
-    CommitMotion,
-    commit_motion,
-    full_tally,
-    remaining_way,
-)
+from raftviz.ui.stage.model.commit_motions import CommitMotion, full_tally, running_motions
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.ring.exit_route import obstacles_in
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 _LEAST_FRAMES = 6
-"""If playback leaves a motion fewer frames, its tile would only flicker. It is then at its place at once."""
+"""If playback leaves a motion fewer frames, its tile would only flicker. It is then not shown."""
 
 _DELAY = 0.16
 """The part of its way by which a tile follows the previous one of the same commit."""
+
+_MARGIN = 8
+"""The room for the rim and the shadow around a tile, in pixels."""
 
 
 class MovingEntries(QWidget):
@@ -45,10 +48,9 @@ class MovingEntries(QWidget):
         self.theme = LIGHT
         self.tiles: dict[CommittedLook, Box] = {}
         """The tiles that are on their way, with their present places on the stage."""
-        self._commits: dict[CommitMotion, dict[CommittedLook, Box]] = {}
-        self._commits_of: tuple[object, ...] = ()
-        self._courses: dict[tuple[CommitMotion, RingLayout], list[CommitCourse]] = {}
-        self._gap = Box(0, 0, 0, 0)
+        self._courses: dict[CommitMotion, dict[CommittedLook, CommitCourse]] = {}
+        self._courses_of: tuple[object, ...] = ()
+        self._images = PixmapCache()
         self._time_us = self._step_us = 0.0
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
@@ -65,69 +67,64 @@ class MovingEntries(QWidget):
             return
         self.tiles, bounds = tiles, QRectF()
         for box in tiles.values():
-            bounds |= QRectF(*box.grown(2, 2))
-        self._logs.set_arriving(frozenset(tiles))
+            bounds |= QRectF(*box.grown(_MARGIN, _MARGIN))
         self.setGeometry(bounds.toAlignedRect())
         self.setVisible(bool(tiles))
         self.update()
 
     def _moving_tiles(self, frame: StageFrame) -> Iterator[tuple[CommittedLook, Box]]:
-        self._find_commits(frame)
-        for motion, tiles in self._commits.items():
-            if not ((rest := remaining_way(motion, frame)) and (picture := self._canvas.picture)):
-                continue
-            if (motion, picture.plan) not in self._courses:
-                self._courses[motion, picture.plan] = [*self._new_courses(frame, motion, picture)]
-            courses = self._courses[motion, picture.plan]
-            first = (1 - rest) * (1 + _DELAY * (len(tiles) - 1))
-            for at, look in enumerate(tiles):
+        for motion in running_motions(frame):
+            courses = self._courses_for(frame, motion)
+            first = (1 - frame.clock.remaining(motion.start)) * (1 + _DELAY * (len(courses) - 1))
+            for at, (look, course) in enumerate(courses.items()):
                 if (part := max(0, first - _DELAY * at)) < 1:
-                    yield look, courses[at].box_at(part)
+                    yield look, course.box_at(part)
 
-    def _new_courses(
-        self, frame: StageFrame, motion: CommitMotion, picture: ClusterPicture
-    ) -> Iterator[CommitCourse]:
-        start = self._origin(frame, motion, picture.plan)
-        obstacles = tuple(obstacles_in(picture, motion.leader))
-        ring, side = Box(0, 0, *self._canvas.diagram_size), picture.plan.side_of(motion.leader)
-        for look, place in self._commits[motion].items():
-            yield commit_course(start, ring, obstacles, self._gap, place, size=look.size, side=side)
-
-    def _find_commits(self, frame: StageFrame) -> None:
-        """Group the visible tiles of the committed log by the event that has committed them."""
-        table, x, y = self._logs.table, self._logs.x(), self._logs.y()
-        if table is None:
-            return
-        grid = self._logs.grid
-        of = frame.state.moment.branch, frame.state.details, table.committed, grid, x, y
-        if of == self._commits_of:
-            return
-        self._commits_of, self._commits, self._courses = of, {}, {}
-        card, bottom = grid.card(grid.places.visible[0]), 0.0
-        for look, box in committed_tiles(table, grid).items():
-            bottom = max(bottom, box.y + box.h)
-            if motion := commit_motion(frame.state, look.index, look.term):
-                self._commits.setdefault(motion, {})[look] = box.moved(x, y)
-        # The gap includes the border of the card, but none of its contents.
-        self._gap = Box(x, y + bottom + 0.5, card.w, card.y + 1 - bottom)
+    def _courses_for(
+        self, frame: StageFrame, motion: CommitMotion
+    ) -> dict[CommittedLook, CommitCourse]:
+        """Return the courses of the visible tiles of a commit. They are kept until the layout changes."""
+        logs, state, picture = self._logs, frame.state, self._canvas.picture
+        if logs.table is None or picture is None:
+            return {}
+        table, grid, plan, x, y = logs.table, logs.grid, picture.plan, logs.x(), logs.y()
+        of = state.moment.branch, state.details, table.committed, grid, plan, x, y
+        if of != self._courses_of:
+            self._courses_of, self._courses = of, {}
+        if motion not in self._courses:
+            courses = self._courses[motion] = {}
+            start, committed = self._origin(frame, motion, plan), state.moment.committed
+            discs = Discs(tuple(map(plan.center, plan.servers)), plan.radius)
+            columns = Box(x + grid.shape.left, y, logs.width() - grid.shape.left, logs.height())
+            for look, box in committed_tiles(table, grid).items():
+                if committed.event_of(look.index, look.term) == motion.start.number:
+                    courses[look] = commit_course(start, box.moved(x, y), look.size, discs, columns)
+        return self._courses[motion]
 
     def _origin(self, frame: StageFrame, motion: CommitMotion, plan: RingLayout) -> Point:
-        """Return the center of the full tally. Without a tally, return a point beside the leader."""
+        """Return the end of the full tally. Without a tally, return a point beside the leader."""
         if signs := tally_signs(plan, full_tally(frame.state, motion), frame.state.servers):
-            return signs[0].box.at(0.5, 0.5)
+            return signs[0].box.grown(-1, 0).at(1, 0.5)
         x, y = plan.center(motion.leader)
-        dx, dy = LineSegment(x, y, self._gap.x, self._gap.y).direction
+        dx, dy = LineSegment(x, y, self._logs.x(), self._logs.y()).direction
         return x + plan.reach * dx, y + plan.reach * dy
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
-        """Paint the tiles. A flat tile has no text."""
-        typeface = QtTypeface(self._logs.font().family())
+        """Paint the tiles, with the first one of a commit on top."""
+        family = self._logs.font().family()
         with QPainter(self) as painter:
-            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.translate(-self.pos())
-            for look, box in self.tiles.items():
-                drawing = [*draw_look(look, box, self.theme, typeface)] if box.h > 1 else []
-                if min(box.w, box.h) < look.size:
-                    drawing = [part for part in drawing if isinstance(part, Figure)]
-                paint_primitives(painter, drawing)
+            for look, box in reversed(self.tiles.items()):
+                area = QRectF(*box.grown(_MARGIN, _MARGIN)).translated(-self.pos())
+                paint = partial(self._paint_lifted, look, family)
+                self._images.paint(painter, area, (look, family, self.theme.name), paint)
+
+    def _paint_lifted(
+        self, look: CommittedLook, family: str, painter: QPainter, area: QRectF
+    ) -> None:
+        """Paint a tile with a rim and a shadow, so that it does not seem to change what it passes."""
+        theme, box = self.theme, box_of(area).grown(-_MARGIN, -_MARGIN)
+        rim, corner = box.grown(2.5, 2.5), corner_of(box) + 2.5
+        shadow = Figure(rounded(rim.moved(3, 4), corner), fill=theme.text, opacity=0.3)
+        border = Figure(rounded(rim, corner), Stroke(theme.text, 1), theme.surface)
+        paint_primitives(painter, [shadow, border, *draw_look(look, box, theme, QtTypeface(family))])

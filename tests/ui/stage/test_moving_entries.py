@@ -9,7 +9,6 @@ from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.stage.logs.headings import committed_tiles
-from raftviz.ui.stage.logs.pieces import CapsuleLook, CommittedLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.explain.moments import after
 
@@ -65,39 +64,43 @@ def commit(qtbot):
 def test_the_tile_begins_in_the_full_tally(commit):
     box = commit.play(0)[2]
     [sign] = commit.stage.canvas.picture.tallies
-    assert sign.box.contains(box.x, box.y)
+    assert sign.box.contains(*box.at(0.5, 0.5))
     assert not sign.tally.rows[0].empty
 
 
 @pytest.mark.parametrize("size", [(900, 420), (450, 700)])
 def test_the_tile_ends_at_its_place(commit, size):
     commit.stage.resize(*size)
-    assert commit.play(FRAMES - 1)[2] == pytest.approx(commit.place, abs=1)
+    commit.play(FRAMES - 1)
+    assert commit.show(FRAMES - 0.1)[2] == pytest.approx(commit.place, abs=1)
     assert not commit.show(FRAMES)
 
 
-def test_the_place_is_empty_while_the_tile_moves(commit):
-    commit.play(10)
+def test_the_committed_log_has_the_entry_while_its_copy_moves(commit):
+    assert commit.play(1)
     point = [round(at) for at in commit.place.at(0.1, 0.2)]
-    empty = commit.stage.grab().toImage().pixelColor(*point)
+    early = commit.stage.grab().toImage().pixelColor(*point)
     commit.show(FRAMES)
-    assert commit.stage.grab().toImage().pixelColor(*point).lightness() < empty.lightness()
+    assert commit.stage.grab().toImage().pixelColor(*point) == early
+
+
+def test_the_tile_is_never_smaller_than_its_place(commit):
+    commit.play(0)
+    for frame in range(FRAMES):
+        box = commit.show(frame)[2]
+        assert min(box.w - commit.place.w, box.h - commit.place.h) >= 0
 
 
 @pytest.mark.parametrize("is_torn", [False, True])
 @pytest.mark.parametrize("leader", [1, 2, 3])
-def test_the_tile_crosses_no_server_side_receipt_or_entry(qtbot, leader, is_torn):
+def test_the_tile_crosses_no_server_and_no_log_of_a_card(qtbot, leader, is_torn):
     commit = Commit(qtbot, leader, is_torn=is_torn)
     commit.play(0)
     for frame in range(1, FRAMES):
         box, plan, logs = commit.show(frame)[2], commit.stage.canvas.picture.plan, commit.stage.logs
         assert all(hypot(*box.distances(*plan.center(it))) >= plan.radius for it in plan.servers)
-        if is_torn and box.x < plan.width and min(box.w, box.h) > 8:
-            assert plan.side_of(leader).faces(box.at(0.5, 0.5))
-        for piece in logs.pieces():
-            is_earlier = type(piece.look) is CommittedLook and piece.look.index == 1
-            if piece.entry or is_earlier or type(piece.look) is CapsuleLook:
-                assert not piece.box.moved(logs.x(), 0).touches(box)
+        entries = [piece.box.moved(logs.x(), 0) for piece in logs.pieces() if piece.entry]
+        assert not any(map(box.touches, entries))
 
 
 def test_the_entries_of_one_commit_arrive_in_order(qtbot):

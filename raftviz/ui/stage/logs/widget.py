@@ -43,7 +43,7 @@ from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
 from raftviz.ui.stage.logs.outline import CardsOutline
 from raftviz.ui.stage.logs.painter import logs_room
-from raftviz.ui.stage.logs.pieces import CommittedLook, Piece
+from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
 from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
@@ -99,7 +99,6 @@ class LogsView(PaintedArea):
         self._rows = RowBuilder()
         self._fitted: tuple[object, ...] = ()
         self._buttons: list[Piece] = []
-        self._arriving: frozenset[CommittedLook] = frozenset()
         self._arranged: list[Piece] = []
         self._arranged_of: tuple[object, ...] = ()
         self._frame: StageFrame | None = None
@@ -151,12 +150,6 @@ class LogsView(PaintedArea):
             if self.moves.pieces() != self._buttons:
                 self._repaint()
         self._describe()
-
-    def set_arriving(self, tiles: frozenset[CommittedLook]) -> None:
-        """Leave the places of these tiles empty, because the stage paints them on their way."""
-        if tiles != self._arriving:
-            self._arriving = tiles
-            self._repaint()
 
     def set_in_view(self, *, in_view: bool) -> None:
         """Set whether the stage shows the cards. If it does not, screen readers get nothing from them."""
@@ -408,13 +401,7 @@ class LogsView(PaintedArea):
     # Handle Qt events
 
     def _paint(self, painter: QPainter, area: QRectF) -> None:
-        pieces = self.pieces()
-        if self._arriving:
-            pieces = [piece for piece in pieces if not self._is_arriving(piece)]
-        self._renderer.paint(painter, area, pieces)
-
-    def _is_arriving(self, piece: Piece) -> bool:
-        return type(piece.look) is CommittedLook and piece.look in self._arriving
+        self._renderer.paint(painter, area, self.pieces())
 
     def pieces(self) -> list[Piece]:
         """Return all that the view paints, in this order."""

@@ -1,11 +1,10 @@
 """Says when an entry moves from the leader's tally to the committed log."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 import attrs
 
-from raftviz.core.sim.host import Host
-from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.state import StageState
@@ -19,24 +18,18 @@ class CommitMotion(NamedTuple):
     leader: int
 
 
-def commit_motion(state: StageState, index: int, term: int) -> CommitMotion | None:
-    """Return the motion of a committed entry. Typed logs and recordings can lack the leader's commit."""
-    number = state.moment.committed.event_of(index, term)
-    if number is None or number < 0:
-        return None
-    record = state.moment.branch[number]
-    # A removed leader becomes a follower in the event in which it commits.
-    roles = [type(host.server.role) for host in (record.before, record.after) if type(host) is Host]
-    if Leader not in roles or record.part not in state.cluster.hosts:
-        return None
-    return CommitMotion(Start(number, record.time_us), record.part)
-
-
-def remaining_way(motion: CommitMotion, frame: StageFrame) -> float:
-    """Return how much of a motion remains. A pause after the commit shows the whole log at once."""
-    if frame.is_still and frame.time_us > motion.start.time_us:
-        return 0.0
-    return frame.clock.remaining(motion.start)
+def running_motions(frame: StageFrame) -> Iterator[CommitMotion]:
+    """Yield the motions that have not ended. A pause after the commit ends a motion at once."""
+    moment = frame.state.moment
+    for commits, known in moment.committed.logs:
+        for at in reversed(range(known)):
+            commit = commits[at]
+            start = Start(commit.event, moment.branch.time_at(commit.event + 1))
+            is_paused_later = frame.is_still and frame.time_us > start.time_us
+            if is_paused_later or not frame.clock.remaining(start):
+                break
+            if commit.leader:  # Typed logs and recordings can lack the leader's commit.
+                yield CommitMotion(start, commit.leader[0])
 
 
 def full_tally(state: StageState, motion: CommitMotion) -> tuple[Tally, ...]:
