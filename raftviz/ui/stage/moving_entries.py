@@ -127,4 +127,6 @@ class MovingEntries(QWidget):
         rim, corner = box.grown(2.5, 2.5), corner_of(box) + 2.5
         shadow = Figure(rounded(rim.moved(3, 4), corner), fill=theme.text, opacity=0.3)
         border = Figure(rounded(rim, corner), Stroke(theme.text, 1), theme.surface)
-        paint_primitives(painter, [shadow, border, *draw_look(look, box, theme, QtTypeface(family))])
+        paint_primitives(
+            painter, [shadow, border, *draw_look(look, box, theme, QtTypeface(family))]
+        )

@@ -53,7 +53,7 @@ def user_marks(
 ) -> Iterator[Piece]:
     """Yield the outlines of what a lesson or a panel highlights, and of the selection."""
     for picked in (*highlighted, selected):
-        if box := box_of(picked, table, grid):
+        if picked is not None and (box := box_of(picked, table, grid)):
             box = box.grown(OUTLINE, OUTLINE)
             if isinstance(picked, PickedServer):
                 box = grid.card(table.place_of(picked.id))
