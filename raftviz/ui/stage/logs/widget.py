@@ -13,6 +13,7 @@ from PySide6.QtGui import (
     QResizeEvent,
     QWheelEvent,
 )
+from PySide6.QtWidgets import QToolButton
 
 from raftviz.core.analysis.answers import PositionAnswers
 from raftviz.core.explain.committed_entries import commits_at
@@ -115,14 +116,18 @@ class LogsView(PaintedArea):
         self.setAccessibleName(panel_title("logs"))
         self.horizontalScrollBar().valueChanged.connect(self._scrolled)
         self.verticalScrollBar().valueChanged.connect(self._fit)
-        tip = native_keys("Keep the newest entries visible   End")
-        self._button = tool_button("Newest →", tip=tip, name="Follow the newest entry")
-        self._button.setParent(self.viewport())
-        self._button.setCursor(Qt.CursorShape.PointingHandCursor)
-        self._button.clicked.connect(self.follow_head)
-        self._button.hide()
+        self._button = self._create_newest_button()
         self._wheel = WheelScroller()
         self._apply_theme()
+
+    def _create_newest_button(self) -> QToolButton:
+        tip = native_keys("Keep the newest entries visible   End")
+        button = tool_button("Newest →", tip=tip, name="Follow the newest entry")
+        button.setParent(self.viewport())
+        button.setCursor(Qt.CursorShape.PointingHandCursor)
+        button.clicked.connect(self.follow_head)
+        button.hide()
+        return button
 
     # Update the displayed data
 
