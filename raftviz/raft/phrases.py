@@ -247,11 +247,6 @@ def _the_request(values: Values) -> str:
 
 
 @_phrase
-def _its_request(values: Values) -> str:
-    return named_command(values["command"], "its")
-
-
-@_phrase
 def _set_members(values: Values) -> str:
     old, *_ = read_members(values["members"])
     return "began joint consensus of" if old else "set the members to"

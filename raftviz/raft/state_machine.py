@@ -222,10 +222,10 @@ def passenger_of(text: str) -> str:
 
 
 @lru_cache(maxsize=256)
-def named_command(text: str, determiner: str = "the") -> str:
+def named_command(text: str) -> str:
     """Write a command as the object of a sentence: ``the command “x=1”``, or ``Kim's booking``."""
     words = command_words(text)
-    return words if passenger_of(text) else f"{determiner} command “{words}”"
+    return words if passenger_of(text) else f"the command “{words}”"
 
 
 def command_words(text: str) -> str:

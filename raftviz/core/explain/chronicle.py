@@ -17,7 +17,6 @@ from msgspec.structs import replace
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.explain.action_text import act_sentence
-from raftviz.core.explain.election_start import is_win
 from raftviz.core.explain.facts import fact_sentence, is_told
 from raftviz.core.explain.milestone_text import milestone_words
 from raftviz.core.explain.outcomes import event_headline, headline
@@ -332,8 +331,7 @@ class Chronicle:
         if self._leaders.servers:
             self._leaderless_us = None
             if since_us is not None and self.milestones.history.times.is_exact:
-                note = f"after {duration_words(record.time_us - since_us)} without a leader"
-                return note if is_win(record) else f"{note} that reaches a majority"
+                return f"after {duration_words(record.time_us - since_us)} without a working leader"
         elif had_leader:
             self._leaderless_us = record.time_us
         return ""

@@ -149,7 +149,7 @@ class EffectText:
             case MilestoneKind.VOTE if self._is_vote_for_last_term:
                 return self._say("The log of {source} is not longer, but ends in a higher <term>.")
             case MilestoneKind.TIE if self._concludes and guarantees_hold(self._moment):
-                return self._say("No candidate can get a <majority>.")
+                return self._say("No candidate could get a <majority>.")
             case MilestoneKind.WIN:
                 return self._voters()
             case MilestoneKind.STEP_DOWN if effect.source and self._record.has(why.STEP_DOWN):
@@ -259,13 +259,13 @@ class EffectText:
         counts = joined(
             ", ",
             (
-                say("{who} has {count}", who=self._names([who]), count=counted(count, "vote"))
+                say("{who} had {count}", who=self._names([who]), count=counted(count, "vote"))
                 for who, count in votes.items()
             ),
         )
         if len({*votes.values()}) == 1:
             count = counted(max(votes.values()), "vote")
-            counts = say("{who} have {count} each", who=self._names(votes), count=count)
+            counts = say("{who} had {count} each", who=self._names(votes), count=count)
         template = "Split vote: {counts}." if self._concludes else "{counts}."
         return needing("roles", say(template, counts=counts))
 
@@ -365,7 +365,7 @@ class EffectText:
                 template += " A <commit> needs {needed}"
                 template += ", not counting {uncounted}." if count.uncounted else "."
             elif kind is MilestoneKind.MAJORITY and isinstance(self._server.role, Follower):
-                template += " A copy counts once it is saved and confirmed."
+                template += " The <leader> knows only of saved, confirmed copies."
         return say(
             template,
             servers=self._names(servers),

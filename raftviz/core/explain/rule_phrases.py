@@ -281,7 +281,7 @@ class RulePhrases:
         if theirs <= commit_index:
             return _detail(f"{text}: nothing new to commit")
         if request.last_new_index < theirs:
-            text += f", logs checked up to #{request.last_new_index}"
+            text += f", but this request lacks #{request.last_new_index + 1}"
         return StepPhrase(text, result > commit_index)
 
     # What a leader learns

@@ -56,7 +56,7 @@ def test_a_single_server_needs_no_messages():
 def test_the_chronicle_counts_the_time_with_an_isolated_leader():
     session = after("partition S1\nrun 600ms")
     lines = Chronicle(session.milestones, session.branch).lines(session.moment)
-    assert any("without a leader" in line.note for line in lines)
+    assert any("without a working leader" in line.note for line in lines)
 
 
 @pytest.mark.parametrize("link", ["S1 -> S2", "S2 -> S1"])

@@ -217,7 +217,7 @@ def test_copies_promise_a_commit_only_for_an_entry_of_the_current_term(kind, is_
     session = played(start + next_term + "copy S1 -> S2\ncopy S1 -> S3\n")
     text = str(sentence(last_moment(session, kind)))
     assert "copied x=1" in text
-    assert ("A copy counts" in text or "A commit needs" in text) != is_old
+    assert ("The leader knows only" in text or "A commit needs" in text) != is_old
 
 
 def test_a_majority_that_is_still_saving_is_not_said_to_have_an_entry():
@@ -226,4 +226,4 @@ def test_a_majority_that_is_still_saving_is_not_said_to_have_an_entry():
     assert moment.last.after.disk.writes
     text = str(sentence(moment))
     assert "has reached a majority" in text
-    assert "counts once it is saved" in text
+    assert "The leader knows only of saved, confirmed copies" in text

@@ -11,7 +11,7 @@ from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move
 from raftviz.core.session.session import Session
-from raftviz.core.sim.clients.client import RETRY, WAIT_FOR_LEADER
+from raftviz.core.sim.clients.client import FOLLOW_HINT, RETRY, WAIT_FOR_LEADER
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
@@ -134,6 +134,7 @@ def test_a_split_vote_stands_after_its_candidacies():
         played("raft 1\ncluster 3\ntimeout S1\ntimeout S2\ntimeout S3")
     )
     assert (last_candidacy, split[:10]) == ("S3 started an election.", "Split vote")
+    assert " had " in split
 
 
 def test_a_refusal_is_explained_by_the_reason_that_the_voter_had():
@@ -157,7 +158,7 @@ def test_a_client_that_registers_has_not_sent_its_command():
 
 def test_a_leader_in_the_minority_is_still_a_leader():
     session = played(ELECTED + "partition S1 | S2 S3 S4 S5\nrun 20ms\nheal")
-    assert lines(session)[-1].note == "after 20 ms without a leader that reaches a majority"
+    assert lines(session)[-1].note == "after 20 ms without a working leader"
 
 
 def test_a_number_of_committed_entries_includes_those_without_a_command():
@@ -281,3 +282,8 @@ def test_a_late_duplicate_is_no_background_command():
     )
     assert texts(session).count("S1 committed x=1.") == 1
     assert "S1 committed x=1, but recognized the repeat and skipped it." in texts(session)
+
+
+def test_a_passenger_is_not_called_it():
+    session = played(ELECTED + "request book Roy to S2\nrun 100ms")
+    assert ", and sent Roy's booking to S1" in captions(session, FOLLOW_HINT)[0]

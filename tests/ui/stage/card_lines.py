@@ -72,7 +72,7 @@ def painted_line_faults(painted, rows, moment, ring=None):
 def _claims(text):
     """Yield what a text says in any of its wordings. A list of names also tells their number."""
     text = text.replace(" ·", "").replace(" more", "")
-    text = text.replace("its log names no members", "not joined")
+    text = text.replace("knows of no members yet", "not joined")
     text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
     text = re.sub(r"from the (old|new)(?: members)?", r"\1", text)
     text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
@@ -103,7 +103,7 @@ def _true_lines(row, hosts, moment, ring):
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment, named)
     if not changes and host.id not in members.members:
-        voters = "its log names no members"
+        voters = "knows of no members yet"
     return [voters] * _are_members_open(hosts, moment), counts
 
 

@@ -84,7 +84,7 @@ class Client(msgspec.Struct, frozen=True, gc=False):
 SESSION_LOST = Reason(
     "session_expired",
     "dissertation §6.3",
-    "{me} lost its session, so it cannot find out whether its last command was executed. The "
+    "{me} lost the session, and cannot find out whether the last command was executed. The "
     "<servers> store only a limited number of sessions.",
     rule="expire-sessions",
     notable=True,
@@ -92,7 +92,7 @@ SESSION_LOST = Reason(
 REGISTERED_CLIENT = Reason(
     "client_registered",
     "dissertation §6.3",
-    "{me} has a session now, so it sent {the_request}. The <servers> create a session for "
+    "{me} has a session now, and sent {the_request}. The <servers> create a session for "
     "each client before it can send commands.",
     rule="expire-sessions",
 )
@@ -101,22 +101,22 @@ DONE = Reason(
     "§8",
     "{me} learned <that> {the_request} is <committed> and executed.",
     rule="be-answered",
-    fact="{me} received a response to {its_request}.",
+    fact="{me} received a response to {the_request}.",
 )
 ASK = Reason("request_sent", "§8", "{me} sent {the_request} to {other}.", rule="ask-leader")
 FOLLOW_HINT = Reason(
     "request_redirected",
     "§8",
-    "{me} was told <that> {other} is the <leader>, so it sent {the_request} to {other}.",
+    "{me} was told <that> {other} is the <leader>, and sent {the_request} to {other}.",
     rule="follow-hint",
 )
 WAIT_FOR_LEADER = Reason(
     "leader_unknown",
     "§8",
-    "{me} does not know yet which server is the <leader>. It waits for a short time and then sends "
-    "its request to another server.",
+    "{me} does not know yet which server is the <leader>. {me} waits for a short time and then sends "
+    "the request to another server.",
     rule="follow-hint",
-    exception="{me} does not know which server is the <leader>. It waits until you let it ask again.",
+    exception="{me} does not know which server is the <leader>. {me} asks again when you say so.",
 )
 IGNORE_HINT = Reason(
     "redirection_ignored",
@@ -125,7 +125,7 @@ IGNORE_HINT = Reason(
     "success. {me} waits for a short time and then tries the next server.",
     rule="follow-hint",
     exception="The response names {leader} as the <leader>, but {me} has already tried {leader} "
-    "without success. {me} waits until you let it ask again.",
+    "without success. {me} asks again when you say so.",
 )
 LEADER_LEARNED = Reason(
     "leader_learned", "§8", "{me} was told <that> {leader} is the <leader>.", rule="follow-hint"
@@ -140,19 +140,19 @@ COPY_ARRIVED = Reason(
 RETRY = Reason(
     "request_retried",
     "§8",
-    "{me} still had no result, so it sent {the_request} again, to {other}. {effect_of_repetition}.",
+    "{me} still had no result, and sent {the_request} again, to {other}. {effect_of_repetition}.",
     rule="ask-again",
 )
 OLD_ANSWER = Reason(
     "duplicate_response",
     "§8",
-    "{me} ignored a response, <because> it had already received another response to the same request.",
+    "{me} ignored a response, <because> another response to the same request had already arrived.",
     rule="be-answered",
 )
 SKIP = Reason(
     "request_pending",
     "§8",
-    "{me} sent no new request, <because> it is still waiting for the response to its last request.",
+    "{me} sent no new request, <because> the response to the last request has not arrived yet.",
     rule="ask-leader",
 )
 

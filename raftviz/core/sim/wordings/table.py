@@ -189,7 +189,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     clients.RETRY: (
         Rewording(
             by_any("execute", "session_id"),
-            "{me} still had no result, so it sent {the_request} again, to {other}.",
+            "{me} still had no result, and sent {the_request} again, to {other}.",
         ),
     ),
     clients.COPY_ARRIVED: (

@@ -37,7 +37,7 @@ def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, 
         return ("members: unknown",)
     members = stored or cluster.configuration
     if stored is None and host.id not in members.members:
-        return "its log names no members", "not joined"
+        return "knows of no members yet", "not joined"
     old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
     if not old:
         voters = f"members: {new or 'none'}", counted(len(members.voters), "member")

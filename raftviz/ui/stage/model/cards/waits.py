@@ -55,9 +55,10 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
     yield from _read_words(state, server, counts.get(Counted.READ))
     if concludes and type(server.role) is Leader:
         yield from _transfer_words(state, server)
-        if copies := counts.get(Counted.COPIES):
-            yield from _commit_words(state, server, copies)
-        yield from _follower_words(state, server)
+        copies = counts.get(Counted.COPIES)
+        commit_words = [*_commit_words(state, server, copies)] if copies else []
+        # Beside a count, a lagging server would seem to be needed for the commit.
+        yield from commit_words or _follower_words(state, server)
     if concludes and host.applies and not waiting_read(server):
         yield AWAITS_APPLY.format(server.last_applied + 1)
 

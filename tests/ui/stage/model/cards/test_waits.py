@@ -85,6 +85,10 @@ def test_a_slide_does_not_say_that_a_read_waits_during_the_check_of_the_leader()
     assert not any("wait" in wording for wording in note[0].shorter)
 
 
+def test_a_count_of_copies_does_not_name_a_lagging_learner():
+    assert parts(now(after(LEARNS)), 3) == ("#2 confirmed by S3 · needs 1 more",)
+
+
 def test_a_read_has_both_counts_in_joint_consensus():
     first = parts(now(after(f"{JOINT}; {READ}")))[0]
     assert first == "a read waits: leadership confirmed by S1 · needs 1 more old, 2 more new"
