@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.pointers import TextPointer
 _FORMER_WORDS = (
     # What a server waits for
     "vote votes pre from has its own needs more confirmed by not yet copy copies count read waits for",
-    "leadership leads check checks entry newer unknown number enough",
+    "leadership leads check checks entry newer unknown number enough catch up confirm",
     # The sides of a partition
     "of server servers running can cannot may still no commit commits elect",
     # The lines above the columns

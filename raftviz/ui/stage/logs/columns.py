@@ -44,6 +44,8 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     marked: float = 0
     """The width of the receipts and the rival entries above a marked column."""
     changes: frozenset[MemberChange] = frozenset()
+    prefers_names: bool = False
+    """Whether the beginning on which all logs agree folds before tiles lose their commands."""
 
     @property
     def capacity(self) -> int:
@@ -153,10 +155,9 @@ def shown_indexes(
     # As in the figures of the paper, narrow tiles show only their terms.
     rest = room.width - (len(marked) * (_MARKED - _THINNEST) * size if marked[1:] else 0)
     if conflicts and _width(room, range(first, last + 1), narrow, last) <= rest:
-        # Names matter more than the beginning on which all logs agree.
         name = _NAMED * size + room.term
         saves_names = _width(room, range(first, last + 1), name, last) <= rest < last * name
-        is_folded = last * narrow > rest or (saves_names and tight > name)
+        is_folded = last * narrow > rest or (saves_names and room.prefers_names)
         return range(first, last + 1) if is_folded else everything
     chosen: set[int] = set()
     for index in wanted:

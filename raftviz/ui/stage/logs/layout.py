@@ -342,8 +342,10 @@ def grid_for(
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
     committed = table.committed
     changes = table.changes if table.has_commands else frozenset()
+    marked = _harm_width(table, places, small)
+    prefers_names = table.has_commands and not room.prefers_entries
     across = ColumnRoom(
-        left, free, small, fold, tight, term, unused, _harm_width(table, places, small), changes
+        left, free, small, fold, tight, term, unused, marked, changes, prefers_names
     )
     logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
@@ -352,9 +354,9 @@ def grid_for(
             _important_indexes(table, last),
             committed.conflicts + extent.conflicts,
         )
-        shown = shown_indexes(
-            across, last, conflicts, important, asked + table.named_indexes, whole
-        )
+        # A text can point at any entry, so no entry folds to make room for receipts.
+        wide = () if room.has_narrow_ends else whole
+        shown = shown_indexes(across, last, conflicts, important, asked + table.named_indexes, wide)
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last

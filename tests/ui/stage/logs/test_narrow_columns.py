@@ -8,7 +8,7 @@ from raftviz.ui.stage.logs.committed_glyphs import draw_committed
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from tests.ui.fixed_typeface import FixedTypeface
 
-ROOM = ColumnRoom(left=0, width=340, size=12, fold=20, tight=43)
+ROOM = ColumnRoom(left=0, width=340, size=12, fold=20, tight=43, prefers_names=True)
 
 
 def test_the_common_beginning_folds_before_tiles_lose_their_names():

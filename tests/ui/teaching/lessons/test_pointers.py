@@ -271,6 +271,7 @@ REWORDED = (
     "count:S1 votes from S1",
     "value:S1 +3",
     "text:S1 S1 S2",
+    "text:S1 catch up",
 )
 
 
