@@ -340,7 +340,6 @@ def grid_for(
         spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
-    committed = table.committed
     changes = table.changes if table.has_commands else frozenset()
     marked = _harm_width(table, places, small)
     prefers_names = table.has_commands and not room.prefers_entries
@@ -350,13 +349,7 @@ def grid_for(
     logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
-        important, conflicts = (
-            _important_indexes(table, last),
-            committed.conflicts + extent.conflicts,
-        )
-        # A text can point at any entry, so no entry folds to make room for receipts.
-        wide = () if room.has_narrow_ends else whole
-        shown = shown_indexes(across, last, conflicts, important, asked + table.named_indexes, wide)
+        shown = _unfolded_indexes(table, across, last, asked, whole)
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
@@ -378,6 +371,17 @@ def grid_for(
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
     )
+
+
+def _unfolded_indexes(
+    table: LogsTable, room: ColumnRoom, last: int, asked: tuple[int, ...], marked: tuple[int, ...]
+) -> range | tuple[int, ...]:
+    """Return the indexes that have a column until the user scrolls."""
+    important = _important_indexes(table, last)
+    conflicts = table.committed.conflicts + table.extent.conflicts
+    if not (room.prefers_names or table.compared_machines):
+        marked = ()  # A text can point at any entry, so none folds to make room for receipts.
+    return shown_indexes(room, last, conflicts, important, asked + table.named_indexes, marked)
 
 
 def _harm_width(table: LogsTable, places: RowPlaces, size: int) -> float:
