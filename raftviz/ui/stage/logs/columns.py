@@ -151,7 +151,7 @@ def shown_indexes(
     # The entry before a conflict shows up to where the logs agree.
     first = min(*wanted, *[max(1, index - 1) for index in conflicts], last)
     if first > last - count:
-        return range(max(1, last - count + 1), last + 1)
+        return _with_room_for_changes(room, range(max(1, last - count + 1), last + 1), first)
     # As in the figures of the paper, narrow tiles show only their terms.
     rest = room.width - (len(marked) * (_MARKED - _THINNEST) * size if marked[1:] else 0)
     if conflicts and _width(room, range(first, last + 1), narrow, last) <= rest:
@@ -167,6 +167,16 @@ def shown_indexes(
         if _width(room, chosen | {index}, tight, last) <= room.width:
             chosen.add(index)
     return tuple(sorted(chosen))
+
+
+def _with_room_for_changes(room: ColumnRoom, shown: range, first: int) -> range:
+    """Fold further indexes before ``first``, until each change of the members has room for its words."""
+    while room.prefers_names and room.changes and shown.start < first:
+        widths = [wanted_width((), index, room) - room.term for index in shown]
+        if sum(widths) <= room.width - room.fold:
+            break
+        shown = shown[1:]
+    return shown
 
 
 def _neighbors(conflicts: tuple[int, ...], last: int, count: int) -> Iterator[int]:

@@ -1,5 +1,8 @@
-"""What gives way if logs with a conflict are too long for their cards."""
+"""What gives way if logs are too long for their cards."""
 
+from msgspec.structs import replace
+
+from raftviz.core.explain.member_changes import MemberChange
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
@@ -17,6 +20,11 @@ def test_the_common_beginning_folds_before_tiles_lose_their_names():
 
 def test_nothing_folds_if_the_names_would_still_not_fit():
     assert shown_indexes(ROOM, 14, (3,), []) == range(1, 15)
+
+
+def test_an_old_entry_folds_before_a_learner_loses_its_word():
+    room = replace(ROOM, width=322, changes=frozenset({MemberChange(13, ("learner S6", "(+S6)"))}))
+    assert shown_indexes(room, 14, (), []) == range(9, 15)
 
 
 def test_a_narrow_committed_tile_has_its_term_even_if_its_command_is_short():
