@@ -47,7 +47,7 @@ class Toolbar(QFrame):
         switch.setObjectName("switch")
         row_layout(switch, clock, board, margins=0, spacing=0)
         writes = row_layout(None, write, typed, margins=0, spacing=1)
-        parts = home, switch, None, writes, crash, partition, 8, network, rules, (search, 100)
+        parts = home, switch, None, writes, crash, partition, network, rules, (search, 100)
         row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
         for button in buttons.values():
             button.setMinimumWidth(_LEAST_WIDTH)
