@@ -59,6 +59,8 @@ class Secrecy:
     """The details that a step hides by name. The stage omits them even where it would add them by itself."""
     hides_clients: bool = False
     """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
+    hides_responses: bool = False
+    """Whether the messages to these clients are hidden, too. A ticket on its way would reveal a commit."""
     hides_cards: bool = False
     """Whether the window shows only the ring, because the logs would answer a question."""
     mentions: frozenset[str] = frozenset()
@@ -79,6 +81,7 @@ class Secrecy:
             hides_conclusions=False,
             shows_only_facts=False,
             hides_clients=False,
+            hides_responses=False,
             details=self.details | results,
             withheld=self.withheld - results,
         )

@@ -14,13 +14,25 @@ from raftviz.teaching.lessons.questions import Question
 def mentions_in(blocks: Iterable[Block]) -> Iterator[str]:
     """Yield the questions in these blocks, and the words that their pointers quote."""
     for block in blocks:
-        texts = [block.linked_text]
         if isinstance(block, Question):
             yield block.question
-            texts += block.because, *(option.because for option in block.options)
-        elif isinstance(block, TextBlock) and not isinstance(block, Notes):
-            texts.append(block.text)
-        yield from quoted_words("\n".join(texts))
+        yield from quoted_words(_text_of(block))
+
+
+def points_at_messages(blocks: Iterable[Block]) -> bool:
+    """Return whether a pointer in these blocks points at a message."""
+    links = (link for block in blocks for link, _ in pointers_in(_text_of(block)))
+    return any(link.startswith("message:") for link in links)
+
+
+def _text_of(block: Block) -> str:
+    """Return all texts of a block that can have pointers."""
+    texts = [block.linked_text]
+    if isinstance(block, Question):
+        texts += block.because, *(option.because for option in block.options)
+    elif isinstance(block, TextBlock) and not isinstance(block, Notes):
+        texts.append(block.text)
+    return "\n".join(texts)
 
 
 def quoted_words(text: str) -> Iterator[str]:

@@ -9,7 +9,13 @@ from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging
 from raftviz.teaching.lessons.blocks import ViewDirective
-from raftviz.teaching.lessons.pointing import ServerTarget, targets_of, without_answers
+from raftviz.teaching.lessons.mentions import points_at_messages
+from raftviz.teaching.lessons.pointing import (
+    MessageTarget,
+    ServerTarget,
+    targets_of,
+    without_answers,
+)
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
@@ -74,9 +80,11 @@ def secrecy_of(
     if hides_commits and hides_conclusions and progress.answers and not questions:
         # The step has hidden the commits for its questions, so the picture now shows the answer.
         change, hides_conclusions = change.then(DetailChange(frozenset({"commits"}))), False
+    hides_clients = bool(questions) and hides_conclusions and "commits" in change.hidden
     secrecy = Secrecy(
         bool(questions) or hides_conclusions,
-        hides_clients=bool(questions) and hides_conclusions and "commits" in change.hidden,
+        hides_clients=hides_clients,
+        hides_responses=hides_clients and not _needs_messages(progress, servers),
         hides_cards=bool(questions) and any(directive.hides_cards for directive in directives),
         hides_terms="terms" in change.hidden,
         withheld=change.hidden,
@@ -103,6 +111,19 @@ def secrecy_of(
         known_count=position.count,
         known_us=int(position.time_us),
         unmarked_servers=unmarked,
+    )
+
+
+def _needs_messages(progress: StepProgress, servers: int) -> bool:
+    """Return whether a step points at a message, or the student may have to click one."""
+    step = progress.step
+    targets = (
+        target for asked in step.all(Question) for target in targets_of(asked, servers).values()
+    )
+    return (
+        bool(step.tasks)
+        or any(isinstance(target, MessageTarget) for target in targets)
+        or points_at_messages(step.blocks)
     )
 
 

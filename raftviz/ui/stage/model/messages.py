@@ -99,7 +99,9 @@ def message_state(
 
 
 def shown_messages(state: StageState, messages: list[MessageState]) -> list[MessageState]:
-    """Return the messages, without heartbeats if a lesson hides them."""
+    """Return the messages, without the heartbeats and the responses to clients that a lesson hides."""
+    if state.moment.secrecy.hides_responses:
+        messages = [message for message in messages if message.link[1] > 0]
     if "heartbeats" in state.details:
         return messages
     return [message for message in messages if not _is_routine(message)]

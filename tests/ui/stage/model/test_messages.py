@@ -6,10 +6,24 @@ import pytest
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.secrecy import Secrecy
+from raftviz.teaching.lessons.running.open_questions import secrecy_of
 from raftviz.ui.stage.model.messages import lost_message
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.traffic import TrafficTracker
 from tests.core.sim.worlds import played
+from tests.teaching.lessons.sample_lessons import start_lesson
 from tests.ui.worlds import now
+
+COMMIT_QUESTION = """```{watch}
+hide: commits, conclusions
+```
+
+```{point} Which entries are committed?
+entries: S1 1-2
+where: it.is_committed
+because: A leader has counted a majority.
+```
+"""
 
 
 @pytest.mark.parametrize("hidden", [set(), {"roles", "terms", "votes"}])
@@ -19,3 +33,19 @@ def test_a_lost_vote_request_has_a_cross_only_if_elections_are_shown(hidden):
     state = stage_state(attrs.evolve(moment, secrecy=Secrecy(details=USUAL_DETAILS - hidden)))
 
     assert (lost_message(state, loss, has_words=True) is None) == bool(hidden)
+
+
+@pytest.mark.parametrize(
+    ("words", "is_hidden"),
+    [("Look.", True), ("Look at [the response](message:ClientResponse).", False)],
+)
+def test_a_question_about_commits_hides_a_response_unless_its_text_points_at_it(words, is_hidden):
+    step = f"\n# Commits\n\n{words}\n\n{COMMIT_QUESTION}"
+    secrecy = secrecy_of(start_lesson(step).current, 3, USUAL_DETAILS)
+    world = played(
+        "cluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nuntil in_flight(ClientResponse) > 0"
+    ).world
+    state = stage_state(attrs.evolve(now(world), secrecy=secrecy))
+
+    messages = TrafficTracker().traffic(state, has_words=True).messages
+    assert all(message.link[1] > 0 for message in messages) == is_hidden
