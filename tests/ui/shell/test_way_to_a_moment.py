@@ -20,6 +20,7 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.caption.widget import Caption
+from raftviz.ui.stage.ring.ask_again import AskButtons
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.whiteboards import FIGURE_8_C, board, play
@@ -123,6 +124,7 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
     controller, fresh = window.controller, Stage()
     fresh.setParent(parent)
     fresh.logs.offers_moves = fresh.logs.adds_servers = True
+    AskButtons(fresh.canvas, lambda: True)
     fresh.canvas.resize(window.canvas.size())
     fresh.logs.resize(window.logs.size())
     fresh.logs.viewport().resize(window.logs.viewport().size())

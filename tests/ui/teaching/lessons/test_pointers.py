@@ -158,9 +158,9 @@ def warning(window, lesson):
     return only_finding
 
 
-def test_quotes_of_former_labels_of_commits_are_only_warnings(window, lesson):
+def test_quotes_of_former_labels_of_commits_point_at_the_committed_log(window, lesson):
     quotes = links("text:committed to #2", "text:to #2", "text:committed this")
-    assert {type(fault) for fault in check_pointers(window, lesson(quotes))} == {PointerWarning}
+    assert check_pointers(window, lesson(quotes)) == []
 
 
 def test_a_folded_fact_may_become_false(broken):
