@@ -265,7 +265,6 @@ class TestIncludedPlans:
     def test_a_what_if_tells_a_new_harm_once(self, person: Person) -> None:
         present(person, "second-class", 5, 1).detours.begin()
         controller = person.window.controller
-        controller.dispatch(act_from_text("variant-on read_unconfirmed", 3))
         controller.dispatch(act_from_text("request get to S1 from C1", 3))
         controller.travel(person.session.go_to_end)
         assert projected(person).count(controller.point.headline.sentence) == 1
