@@ -8,7 +8,7 @@ from PySide6.QtGui import QFont, QPainter
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import StageLayout
-from raftviz.ui.stage.logs.layout import LogsRoom
+from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.painter import logs_room, paint_logs
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame

@@ -19,7 +19,8 @@ from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame

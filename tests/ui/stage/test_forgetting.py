@@ -17,7 +17,7 @@ from raftviz.raft.server import Persistent
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.layout import LogsRoom
+from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state

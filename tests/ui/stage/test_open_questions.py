@@ -31,7 +31,8 @@ from raftviz.teaching.lessons.source import final_test_source
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import BandLook, OutlineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces

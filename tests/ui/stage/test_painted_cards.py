@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
 from tests.core.sim.worlds import played
 from tests.ui.stage.card_check import CardCheck

@@ -22,6 +22,7 @@ UNFILTERED = (Moment, Secrecy, Staging, History, HistoryCursor, Branch, State, H
 
 # These modules handle input, or ask the model and pass its values on.
 CONTROLLERS = (
+    "logs.contents",
     "logs.moves.input",
     "logs.widget",
     "ring.ask_again",

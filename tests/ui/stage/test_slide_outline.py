@@ -17,7 +17,8 @@ from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import longest_log
 from raftviz.ui.base.theme.theme import PROJECTOR
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.outline import cards_outline
 from raftviz.ui.stage.logs.pieces import HeartbeatLook
 from raftviz.ui.stage.logs.rooms import slide_room

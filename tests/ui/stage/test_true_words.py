@@ -12,7 +12,8 @@ from raftviz.core.session.selection import PickedClient, PickedEntry
 from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SeatsMachine
 from raftviz.ui.panels.selection.model import inspect
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import logs_table

@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verdicts

@@ -19,7 +19,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
-from raftviz.ui.stage.logs.layout import TEXT_LINE
+from raftviz.ui.stage.logs.grid import TEXT_LINE
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineLook, NoteLook
 from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip

@@ -10,7 +10,7 @@ from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.stage.logs.layout import MARGIN, LogGrid
+from raftviz.ui.stage.logs.grid import MARGIN, LogGrid
 from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook, FoldLook, Piece, TextLook
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.tile_marks import TileMarks

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from raftviz.core.explain.receipts import Receipt
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.committed_row import committed_pieces
-from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.pieces import (
     BAND_LABEL,
     CapsuleLook,

@@ -6,9 +6,6 @@ The size of a card depends on the room and on the number of servers, so no card 
 from collections.abc import Iterator
 from functools import lru_cache
 from math import ceil, floor
-from typing import NamedTuple
-
-import msgspec
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.raft.log import Log
@@ -16,13 +13,26 @@ from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.columns import (
     FOLD,
     SNAPSHOT,
-    Column,
     ColumnRoom,
     columns_for,
     shown_indexes,
     wanted_width,
 )
-from raftviz.ui.stage.logs.pieces import Ink
+from raftviz.ui.stage.logs.grid import (
+    HEADING_LINE,
+    INDENT,
+    MARGIN,
+    MENU_BUTTON,
+    ONE_LINE_BELOW,
+    SLIDE_CARDS,
+    TEXT_LINE,
+    TWO_LINES_BELOW,
+    CardNeeds,
+    LogGrid,
+    LogsRoom,
+    RowPlaces,
+    RowShape,
+)
 from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 
@@ -35,14 +45,11 @@ _MOST_NAMED = 12
 _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 """The smallest texts grow with the room up to these sizes."""
 
-_LOWEST, _ONE_LINE_BELOW, _TWO_LINES_BELOW, _WITH_BUTTONS = 1.8, 4.1, 5.5, 4.8
+_LOWEST, _WITH_BUTTONS = 1.8, 4.8
 """The least heights of cards. These and the following lengths are multiples of the text size."""
 
-_TWO_LINKS = 50
-"""The width from which the line below the cards has a second link, as a multiple of the text size."""
-
 _ROOMY, _HIGHEST = 6.9, 10.0
-_LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
+_LOW_TILE, _HIGH_TILE = 2.4, 4.2
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _TWO_SEATS = 3.55, 2.6, 10.0, 9.0
 _AROUND_VALUE, _BEFORE_VALUES, _TORN_TICKET = 0.7, 1.3, 4.1
@@ -58,26 +65,10 @@ FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
 """The text grows only if a card stays this wide. Few servers have larger text and fewer columns."""
 
-TEXT_LINE = 1.25
-"""The height of a line of text."""
-
-MENU_BUTTON = 1.6
-"""The width of the button that opens all moves of a row."""
-
 _LEAST_PADDING = 2
 
-MARGIN = 2
-"""The room for outlines at the left and at the right edge, in pixels."""
-
-
-_SLIDE_CARDS = (3.2, _ONE_LINE_BELOW + 0.1, _TWO_LINES_BELOW + 0.1)
-"""The heights of cards on a slide, by the number of lines below their tiles."""
-
-_SMALL_TEXT, _LARGEST_TEXT = 1 / 26, 1 / 16
-"""The text that the last row of a hall can still read, and the largest one, as fractions of a slide's height."""
-
-_HEADING_LINE, _TERM_BESIDE, _MOST_SPARE = 1.5, 1.7, 1.5
-"""The height of a line above the cards, and what a column can grow by: for a term, and to fill a slide."""
+_TERM_BESIDE, _MOST_SPARE = 1.7, 1.5
+"""What a column can grow by: for a term, and to fill a slide."""
 
 _LOW_BAND, _BAND_GROWTH, _SECOND_RECEIPT = 1.9, 0.7, 0.9
 """The height of a low committed log, what a usual one can grow by, and the room for stacking receipts."""
@@ -87,220 +78,6 @@ _NARROW_SLIDE = 0.78
 
 _MOST_SLIDE_COLUMNS = 12
 """A slide folds longer logs instead of making its text even smaller."""
-
-
-class CardNeeds(NamedTuple):
-    """What the cards of a slide need at any of its stops. The widths are multiples of the text size."""
-
-    head: float
-    width: float
-    full_width: float
-    """The width with a state machine that is useful, but is not the topic of the whole slide."""
-    lines: int
-    """The number of lines below the tiles."""
-    headings: int
-    """The number of lines above the cards."""
-    has_key: bool
-    note: float = 0
-    """The width of the notes if they stand beside the tiles, in two lines."""
-
-    def arranged(self, width: float, height: float, rows: int) -> "CardNeeds":
-        """Return the needs in this room. The notes move beside the tiles if this makes the text larger."""
-        wide = self.width + self.note
-        beside = self._replace(width=wide, full_width=wide, lines=0)
-        size = min(width / wide, beside.size_in(height, rows))
-        is_better = self.lines == 1 and floor(size) > self.size_in(height, rows)
-        return beside if is_better and self.note else self._replace(note=0)
-
-    def size_in(self, height: float, rows: int) -> float:
-        """Return the largest text size with which this number of cards fits into a height."""
-        around = _HEADING_LINE * (self.headings + self.has_key) + 0.4
-        return height * min(1 / (_SLIDE_CARDS[self.lines] * rows + around), _LARGEST_TEXT)
-
-    def legible_size(self, height: float, rows: int) -> float:
-        """Return the text size below which a lack of width should not push the cards."""
-        return min(self.size_in(height, rows), _SMALL_TEXT * height)
-
-    def width_in(self, width: float, height: float, rows: int) -> float:
-        """Return the full width if the text stays legible in this room, and otherwise the least one."""
-        fits = self.full_width * floor(self.legible_size(height, rows)) <= width
-        return self.full_width if fits else self.width
-
-
-class LogsRoom(NamedTuple):
-    """The size of the rows' area, the text size that the user wants, and the smallest one, in pixels."""
-
-    width: float
-    height: float
-    size: int = 12
-    least: int = 12
-    has_ring: bool = True
-    """Whether a ring shows the network. Otherwise a line below the rows tells of partitions."""
-    has_buttons: bool = False
-    """Whether the rows leave room for buttons, and for the leader's next entry."""
-    fits_contents: bool = False
-    """Whether the text grows until it fills the tiles, and leaves no room for later entries."""
-    has_notes: bool = True
-    """Whether the cards leave room for notes, which can appear later. Otherwise they end with their contents."""
-    least_head: float = 0
-    """The least width of a row's name, role, term and vote, as a multiple of the text size."""
-    prefers_entries: bool = False
-    """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
-    has_narrow_ends: bool = False
-    """Whether the column of the next entry can shrink, and even a state machine that is the topic."""
-    has_bar: bool = False
-    """Whether the buttons stand in a bar outside the cards."""
-    most_links: int = 2
-    """The number of links for changing the members below the cards. The ``mishaps_link`` follows them."""
-    mishaps_link: str = ""
-    facts_ink: Ink = "muted"
-    has_key_of_cards: bool = False
-    """Whether the key explains each fill of the tiles, and nothing of the ring."""
-    needs: CardNeeds | None = None
-    """What the cards will show, if this is known in advance. They then keep no other room."""
-
-    @property
-    def has_menus(self) -> bool:
-        """Whether a card has at least the button for its menu."""
-        return self.has_buttons and not self.has_bar
-
-
-class RowShape(msgspec.Struct, frozen=True, gc=False):
-    """What all rows have in common: their columns, the height of tiles, and the text sizes."""
-
-    columns: tuple[Column, ...]
-    left: float
-    high: float
-    size: int
-    small: int
-
-    @property
-    def right(self) -> float:
-        """The x coordinate at which the last column ends."""
-        return self.columns[-1].x + self.columns[-1].w if self.columns else self.left
-
-    def column_of(self, index: int) -> Column | None:
-        """Return the column or the fold that contains an index."""
-        for column in self.columns:
-            if index <= column.last:
-                return column if index >= column.first else None
-        return None
-
-    def end_of(self, index: int) -> float:
-        """Return where the columns end that contain no index above this one."""
-        for column in self.columns:
-            if column.last > index:
-                return column.x
-        return self.right
-
-    def tile(self, column: Column, y: float = 0.0) -> Box:
-        """Return the rectangle of a tile in the row at ``y``."""
-        return Box(column.x + 2, y, column.w - 4, self.high)
-
-
-class RowPlaces(msgspec.Struct, frozen=True, gc=False):
-    """The vertical positions. ``tops`` has the upper edge of the tiles of each row, even of a hidden one.
-
-    The ``visible`` rows end at ``bottom``. The ``gap`` below the tiles holds up to two ``lines`` of text.
-    The ``padding`` is the distance between two cards, and between a card's upper edge and its tiles.
-    """
-
-    tops: tuple[float, ...]
-    visible: range
-    pitch: int
-    high: int
-    gap: int
-    top: float
-    bottom: float
-    line: int
-    has_buttons: bool
-    """Whether each row has room for buttons below its name."""
-    lines: int
-    padding: int
-    band: int
-    """The height for the committed log, which ends at ``top``. The receipts stand above it."""
-
-    @property
-    def has_low_band(self) -> bool:
-        """Whether the tiles of the committed log have only one line."""
-        return self.band < 2 * self.line
-
-
-class LogGrid(msgspec.Struct, frozen=True, gc=False):
-    """The positions of rows and columns, in pixels.
-
-    While the user scrolls, ``column_count`` indexes have a column.
-    """
-
-    room: LogsRoom
-    shape: RowShape
-    places: RowPlaces
-    column_count: int
-    right: float
-    """The x coordinate at which the cards end."""
-    note: Box
-    """The place of the second line, if the tiles are at y = 0. A card of one line has it at its end."""
-    machine: Box | None = None
-    """The place of the state machine, if the tiles are at y = 0."""
-
-    @property
-    def indexes(self) -> list[int]:
-        """The indexes that have a column."""
-        return [column.first for column in self.shape.columns if not column.is_fold]
-
-    def cell(self, index: int, at: int) -> Box | None:
-        """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden."""
-        column = self.shape.column_of(index)
-        if column is None or column.is_fold or at not in self.places.visible:
-            return None
-        return self.shape.tile(column, self.places.tops[at])
-
-    def card(self, at: int) -> Box:
-        """Return the border of the card ``at``."""
-        places = self.places
-        top, high = places.tops[at] - places.padding, places.pitch - places.padding
-        return Box(MARGIN, top, self.right - MARGIN, high)
-
-    def head(self, at: int) -> Box:
-        """Return the rectangle of the name, the role, the term and the vote in the row ``at``."""
-        size, places = self.shape.small, self.places
-        x, high = MARGIN + round(_INDENT * size), places.high
-        box = Box(x, places.tops[at], self.shape.left - x - 2, min(high, round(2.6 * size)))
-        has_menu = self.room.has_menus and not places.lines
-        return box._replace(w=box.w - MENU_BUTTON * size) if has_menu else box
-
-    @property
-    def facts(self) -> Box:
-        """The place of the first line, if the tiles are at y = 0. In a low card, both lines share one place."""
-        note = self.note
-        if self.places.lines < 2:
-            return note
-        return note._replace(y=min(note.y - note.h, self.shape.high + self.shape.small // 2))
-
-    @property
-    def footer(self) -> Box:
-        """The line below the rows."""
-        return Box(MARGIN, self.places.bottom + 2, self.room.width - 2 * MARGIN, self.places.line)
-
-    @property
-    def links(self) -> tuple[Box, ...]:
-        """The places of *Add a server* and, if the key leaves room for it, of *Change members…*."""
-        size, line = self.shape.small, self.footer
-        first = line._replace(w=9 * size)
-        second = line._replace(x=first.x + first.w, w=11 * size)
-        fitting = (first,) if line.w < _TWO_LINKS * size else (first, second)
-        return fitting[: self.room.most_links]
-
-    def index_at(self, x: float) -> int:
-        """Return the index of the column at ``x``, or 0 for the names, folds and empty room."""
-        found = (column for column in self.shape.columns if column.x <= x < column.x + column.w)
-        return next((column.first for column in found if not column.is_fold), 0)
-
-    def row_at(self, y: float) -> int | None:
-        """Return the number of the row at ``y``, or None."""
-        places = self.places
-        tops = ((at, places.tops[at] - places.padding) for at in places.visible)
-        return next((at for at, top in tops if top <= y < top + places.pitch), None)
 
 
 def grid_for(
@@ -363,7 +140,7 @@ def grid_for(
     start = left + 2
     if room.width < _NARROW_CARD * small and not places.has_buttons:
         # In a narrow card, the lines begin below the name.
-        start = MARGIN + round((_INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
+        start = MARGIN + round((INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
     note = Box(start, places.high + min(places.gap - line, line + small // 2), end - start, line)
     if not places.lines:
         note = Box(end - machine - notes + inset, 0, max(0, notes - inset), places.high)
@@ -410,14 +187,14 @@ def content_width(table: LogsTable, *, has_machine: bool) -> float:
 
 def still_rooms(table: LogsTable, room: LogsRoom, needs: CardNeeds) -> Iterator[LogsRoom]:
     """Yield rooms that just hold a picture which is scaled afterwards: with usual cards, and with low ones."""
-    size, shapes = room.least, [(needs, _SLIDE_CARDS[needs.lines] - 0.3 * (not needs.lines))]
+    size, shapes = room.least, [(needs, SLIDE_CARDS[needs.lines] - 0.3 * (not needs.lines))]
     wide = needs.width + _TERM_BESIDE * (table.last_index + 1)
     has_votes = any(row.head.vote for row in table.rows)
     if not (needs.lines or table.is_machine_topic or has_votes) and wide <= _NARROW_CARD:
         shapes.append((needs._replace(head=needs.head + _TERM_BESIDE, width=wide), _LOWEST + 0.3))
     for shape, card in shapes:
         wide = min(shape.width, _NARROW_CARD)
-        high = card * len(table.rows) + _HEADING_LINE * (needs.headings + needs.has_key) + 0.5
+        high = card * len(table.rows) + HEADING_LINE * (needs.headings + needs.has_key) + 0.5
         exact = shape._replace(width=wide, full_width=wide, note=0)
         yield room._replace(width=ceil(wide * size) + 1, height=high * size, needs=exact)
 
@@ -546,7 +323,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
     if room.fits_contents:
         machine = _machine_width(table) if table.is_machine_topic or rows <= FEW_SERVERS else 0
         across = room.width / (_HEAD + log_width + machine)
-        wanted = min(across, room.height / (_SLIDE_CARDS[lines] * rows + 7), _LARGEST_SLIDE_PX)
+        wanted = min(across, room.height / (SLIDE_CARDS[lines] * rows + 7), _LARGEST_SLIDE_PX)
         wanted = max(wanted, min(room.size, across * 1.3))
     else:
         across = room.width / (_SHORT_CARD if rows <= FEW_SERVERS else _CARD)
@@ -555,7 +332,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         wanted = max(room.size, min(across, room.height / (_ROOMY * rows + 7), _LARGEST_PX))
         wanted = min(wanted, room.width / 32)  # Five entries fit beside a fold.
     if lines:  # The second line needs room beside the tiles, or else below them.
-        below = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
+        below = room.height / ((ONE_LINE_BELOW + 0.1) * rows + 7)
         beside = _PLAIN_HEAD + log_width + _NOTE if room.fits_contents else _SHORT_CARD
         wanted = min(wanted, max(room.width / min(beside, _SHORT_CARD), below))
     return max(room.least, floor(min(wanted, room.height / (1.9 * rows + 7))))
@@ -575,20 +352,20 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
 @lru_cache(maxsize=16)
 def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> RowPlaces:
     """Divide the height among cards that use this number of ``lines`` below their tiles."""
-    line, needs = round(_HEADING_LINE * size), room.needs
+    line, needs = round(HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
     band, growth = _band_height(room, size, rows, free)
     above, free = above + growth, free - growth
     highest = _HIGHEST if rows >= FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
-        highest = _TWO_LINES_BELOW if lines or needs else _ONE_LINE_BELOW
+        highest = TWO_LINES_BELOW if lines or needs else ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
     has_room = pitch >= _WITH_BUTTONS * size and room.width >= _NARROW_ROOM * size
     has_buttons = room.has_menus and has_room and rows < 7
     if pitch >= _ROOMY * size:
         lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.
-    lines = min(lines, (pitch >= _ONE_LINE_BELOW * size) + (pitch >= _TWO_LINES_BELOW * size))
+    lines = min(lines, (pitch >= ONE_LINE_BELOW * size) + (pitch >= TWO_LINES_BELOW * size))
     texts = lines * round(TEXT_LINE * size)
     spare = pitch - texts - _LOW_TILE * size
     padding = round(min(max(spare / 5, _LEAST_PADDING), 0.7 * size))
@@ -611,14 +388,14 @@ def _band_height(room: LogsRoom, size: int, rows: int, free: float) -> tuple[int
 
     They give up nothing that would cost them a line or their buttons. A low row returns height to them.
     """
-    usual, low = 2 * round(_HEADING_LINE * size), round(_LOW_BAND * size)
+    usual, low = 2 * round(HEADING_LINE * size), round(_LOW_BAND * size)
     is_fitted = room.needs or room.fits_contents
     # Only the columns of low tiles have room for a command beside its index.
     card_height = round(_LOW_TILE * size) + 3 * _LEAST_PADDING
     lowest = _LOWEST * size if is_fitted else card_height - (usual - low) / rows
     if free < lowest * rows and (not room.needs or room.needs.headings > 1):
         return low, low - usual
-    for card in () if is_fitted else (_ROOMY, _TWO_LINES_BELOW, _WITH_BUTTONS, _ONE_LINE_BELOW):
+    for card in () if is_fitted else (_ROOMY, TWO_LINES_BELOW, _WITH_BUTTONS, ONE_LINE_BELOW):
         if (spare := floor(free - rows * ceil(card * size))) >= 0:
             growth = min(spare, round((_SECOND_RECEIPT + _BAND_GROWTH) * size))
             return usual + max(0, growth - round(_SECOND_RECEIPT * size)), growth

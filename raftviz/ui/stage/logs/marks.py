@@ -14,8 +14,8 @@ from raftviz.core.session.selection import (
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import committed_tiles
-from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, Piece
 from raftviz.ui.stage.logs.row_pieces import deleted_box
 from raftviz.ui.stage.model.cards.table import LogsTable

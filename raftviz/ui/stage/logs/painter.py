@@ -9,7 +9,8 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, box_of, paint_primitives
 from raftviz.ui.base.widgets.pixmap_cache import NoCache, PixmapCache
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import LogsTable

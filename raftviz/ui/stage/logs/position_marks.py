@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from raftviz.core.analysis.answers import PositionAnswers
 from raftviz.core.analysis.position import Tile
 from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting

@@ -1,6 +1,6 @@
 """The measures with which lessons and slides let the cards be arranged."""
 
-from raftviz.ui.stage.logs.layout import LogsRoom
+from raftviz.ui.stage.logs.grid import LogsRoom
 
 LOSE_OR_HOLD = "Lose or hold…"
 

@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.entry_tile import (
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.stage.logs.columns import Column
-from raftviz.ui.stage.logs.layout import LogGrid, RowShape
+from raftviz.ui.stage.logs.grid import LogGrid, RowShape
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     CapsuleLook,

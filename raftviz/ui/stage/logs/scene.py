@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.bug_badge import rules_mark
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import heading_parts
-from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.marks import subject_marks
 from raftviz.ui.stage.logs.pieces import (
     BadgeLook,

@@ -1,11 +1,9 @@
 """The widget that shows a row for each server, with its state, its log and its buttons."""
 
 from collections.abc import Callable, Mapping
-from functools import partial
 
 from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import (
-    QAccessible,
     QFocusEvent,
     QKeyEvent,
     QMouseEvent,
@@ -39,7 +37,9 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
-from raftviz.ui.stage.logs.marks import answer_marks, box_of, commit_boxes, differing, user_marks
+from raftviz.ui.stage.logs.contents import CardContents, key_of
+from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
+from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
 from raftviz.ui.stage.logs.outline import CardsOutline
@@ -49,12 +49,11 @@ from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
 from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
-from raftviz.ui.stage.logs.words import cell_words, commit_words, row_words, table_words
+from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
 from raftviz.ui.stage.model.cards.figures import with_all_servers
 from raftviz.ui.stage.model.cards.moves import CardMoves
-from raftviz.ui.stage.model.cards.table import LogRow, LogsTable, RowBuilder, logs_table
-from raftviz.ui.stage.model.cards.tooltips import card_details, cell_details, copies_words
+from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 
 
@@ -79,7 +78,7 @@ class LogsView(PaintedArea):
         """The room for all stops of a slide. It applies from the next frame on."""
         self.is_in_lesson = False
         self._step_needs_mishaps = False
-        self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, _key_of)
+        self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, key_of)
         self.moves = RowsInput(self, self._repaint)
         self.moves.top_passed.connect(self._select_newest_commit)
         self.moves.move_wanted.connect(self._deselect)
@@ -95,7 +94,7 @@ class LogsView(PaintedArea):
         self._solved: tuple[PositionAnswers, Moment] | None = None
         self._style = Style.of(self._theme, self.font())
         self._renderer = LogsRenderer(self._style)
-        self._grid: layout.LogGrid | None = None
+        self._grid: LogGrid | None = None
         self.table: LogsTable | None = None
         self._rows = RowBuilder()
         self._fitted: tuple[object, ...] = ()
@@ -289,7 +288,7 @@ class LogsView(PaintedArea):
     # Scrolling
 
     @property
-    def grid(self) -> layout.LogGrid:
+    def grid(self) -> LogGrid:
         """The current positions of rows and columns. The view must show a frame."""
         assert self._grid is not None
         return self._grid
@@ -323,7 +322,7 @@ class LogsView(PaintedArea):
             self._shown_solution,
         )
 
-    def _room(self, table: LogsTable) -> layout.LogsRoom:
+    def _room(self, table: LogsTable) -> LogsRoom:
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
         # The scroll bar always has its room, so that no card moves when the first entry is folded.
@@ -374,8 +373,8 @@ class LogsView(PaintedArea):
         self._repaint()
 
     def _grid_for(
-        self, table: LogsTable, room: layout.LogsRoom, scroll: tuple[int | None, int]
-    ) -> layout.LogGrid:
+        self, table: LogsTable, room: LogsRoom, scroll: tuple[int | None, int]
+    ) -> LogGrid:
         if self.outline and not room.has_menus:
             return self.outline.grid(table, room, scroll, self._asked)
         return layout.grid_for(table, room, self._reach, scroll, self._asked)
@@ -480,22 +479,15 @@ class LogsView(PaintedArea):
 
     def picked_at(self, position: QPointF) -> Picked | None:
         """Return the entry, state machine or server at a position in the widget."""
-        if self.table is None:
-            return None
-        if (at := self.grid.row_at(position.y())) is None:
-            tiles = commit_boxes(self.table, self.grid).items()
-            return next((it for it, box in tiles if box.contains(position.x(), position.y())), None)
-        machine = PickedMachine(self.table.rows[at].server)
-        box = None if self._only_answers else box_of(machine, self.table, self.grid)
-        if box and box.contains(position.x(), position.y()):
-            return machine
-        return self._item(self.table.rows[at], self.grid.index_at(position.x()))
+        contents = self._contents
+        return contents.picked_at(position) if contents else None
 
-    def _item(self, row: LogRow, index: int) -> PickedEntry | PickedServer:
-        """Return the entry at an index, which can also be one that a question expects there."""
-        entries = (picked for picked in self.answers.marks if isinstance(picked, PickedEntry))
-        asked = (entry for entry in entries if (entry.server, entry.index) == (row.server, index))
-        return next(asked, None) or layout.item_in_row(row, index)
+    @property
+    def _contents(self) -> CardContents | None:
+        if self._frame is None or self.table is None or self._grid is None:
+            return None
+        state = self._frame.state
+        return CardContents(state, self.table, self._grid, self.answers, self._only_answers)
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
         if self._only_answers:
@@ -559,58 +551,18 @@ class LogsView(PaintedArea):
 
     def accessible_things(self) -> list[Thing]:
         """Return the visible servers and entries for screen readers."""
-        table, grid, frame = self.table, self._grid, self._frame
-        if table is None or grid is None or frame is None or not self._is_in_view:
+        contents = self._contents
+        if contents is None or not self._is_in_view:
             return []
-        things = []
-        for at in grid.places.visible:
-            row = table.rows[at]
-            pick = partial(self._pick, PickedServer(row.server))
-            about = row_words(table, row, card_details(frame.state, row))
-            thing = Thing((row.server, 0), about, grid.head(at), pick)
-            things.append(self.answers.thing(thing, PickedServer(row.server)))
-            for index in grid.indexes:
-                words = cell_words(table, row, index, cell_details(frame.state, row, index))
-                if words and (box := grid.cell(index, at)):
-                    item = self._item(row, index)
-                    words, role = f"{row.head.name}: {words}", QAccessible.Role.Cell
-                    thing = Thing(
-                        (row.server, index), words, box, partial(self._pick, item), role=role
-                    )
-                    things.append(self.answers.thing(thing, item))
-        for commit, box in commit_boxes(table, grid).items():
-            words, pick = commit_words(table, commit), partial(self._pick, commit)
-            things.append(Thing(commit, words, box, pick, role=QAccessible.Role.Cell))
-        return things + self.moves.things()
+        return contents.things(self._pick) + self.moves.things()
 
     def words_at(self, position: QPointF) -> str:
         """Return a tooltip that describes the log entry or the server at this position.
 
         If there is nothing at this position, return an empty text.
         """
-        table, grid, x = self.table, self._grid, position.x()
-        if table is None or grid is None or self._frame is None:
+        if (contents := self._contents) is None:
             return ""
         if offer := self.moves.offer_at(position):
             return self.moves.tooltip(offer)
-        state, at = self._frame.state, grid.row_at(position.y())
-        column = next(
-            (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
-        )
-        row = None if at is None else table.rows[at]
-        if isinstance(picked := self.picked_at(position), PickedCommit):
-            words = commit_words(table, picked)
-        elif column is None:
-            words = row_words(table, row, card_details(state, row)) if row else ""
-        elif row is None:
-            words = "\n".join(copies_words(state, column.first))
-        elif column.is_fold and column.first > row.body.log.snapshot_index:
-            words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
-        else:
-            words = cell_words(table, row, column.first, cell_details(state, row, column.first))
-        return self.answers.words(picked, words)
-
-
-def _key_of(picked: Picked) -> tuple[int | None, int]:
-    """Return the key under which screen readers know an entry."""
-    return server_of(picked), picked.index if isinstance(picked, PickedEntry) else 0
+        return contents.words_at(position)

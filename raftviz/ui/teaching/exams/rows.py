@@ -3,7 +3,8 @@
 from collections.abc import Mapping, Sequence
 
 from raftviz.raft.log import Log
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.heads import RowHead

@@ -24,8 +24,9 @@ from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.columns import Column
 from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
 from raftviz.ui.stage.logs.headings import committed_tiles
-from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_basis, grid_for
+from raftviz.ui.stage.logs.layout import grid_basis, grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import (
     BAND_LABEL,

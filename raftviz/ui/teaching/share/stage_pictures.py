@@ -13,7 +13,8 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.marks import answer_marks, user_marks
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.rooms import lesson_room

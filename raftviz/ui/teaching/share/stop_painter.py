@@ -19,7 +19,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.layout import LogsRoom
+from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.painter import paint_logs
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.model.cards.table import logs_table

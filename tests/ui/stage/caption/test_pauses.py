@@ -15,7 +15,8 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.units import ms
 from raftviz.raft.reasons import SEND_HEARTBEAT
 from raftviz.ui.panels.history.rows import Kind
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE, subject_marks
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame

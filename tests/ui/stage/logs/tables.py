@@ -8,7 +8,8 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state

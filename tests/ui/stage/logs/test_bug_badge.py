@@ -9,7 +9,8 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import BadgeLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.series import LogsSeries

@@ -16,8 +16,9 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.history.why_commands import choose_entry
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.headings import committed_tiles
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.marks import box_of
 from raftviz.ui.stage.logs.pieces import SELECTION, BandLook, CapsuleLook, CommittedLook, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces

@@ -12,7 +12,8 @@ from raftviz.core.sim.secrecy import Secrecy, Viewpoint
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from raftviz.ui.stage.logs.row_pieces import body_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks

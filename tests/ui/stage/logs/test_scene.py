@@ -21,7 +21,8 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.moves.offers import with_buttons
 from raftviz.ui.stage.logs.pieces import BandLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.rooms import slide_room

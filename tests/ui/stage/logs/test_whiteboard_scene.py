@@ -20,8 +20,9 @@ from raftviz.core.sim.staging import (
 from raftviz.system.generators import result_of
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.panels.history.rows import move_rows
+from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.headings import receipt_pieces
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.moves.offers import with_buttons
 from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
 from raftviz.ui.stage.logs.position_marks import fate_pieces

@@ -21,7 +21,7 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.pieces import SUBJECT, Piece
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes

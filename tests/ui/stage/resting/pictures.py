@@ -13,7 +13,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.rounds.round import draw_round, tempting_answer
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame

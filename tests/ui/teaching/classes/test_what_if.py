@@ -11,7 +11,7 @@ from raftviz.core.compare.event_differences import Side
 from raftviz.core.sim.actions.types import Crash, Partition
 from raftviz.ui.shell.presenter.mode import END_TITLE
 from raftviz.ui.shell.stop_view import StopView
-from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.teaching.classes.console import AT_END
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar

@@ -19,7 +19,8 @@ from raftviz.ui.base.theme.primitives import (
     Label,
 )
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import SUBJECT
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table

@@ -9,8 +9,8 @@ from raftviz.core.explain.member_changes import change_at
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.logs.grid import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.headings import receipts_line
-from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.pieces import (
     SELECTION,
     CapsuleLook,
