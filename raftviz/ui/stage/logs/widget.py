@@ -101,8 +101,6 @@ class LogsView(PaintedArea):
         self._buttons: list[Piece] = []
         self._arranged: list[Piece] = []
         self._arranged_of: tuple[object, ...] = ()
-        self._merged: tuple[list[Piece], list[Piece]] | None = None
-        """The last buttons and marks, and the arranged pieces together with them."""
         self._frame: StageFrame | None = None
         self._is_in_view = True
         self._picked: Picked | None = None
@@ -419,16 +417,14 @@ class LogsView(PaintedArea):
         solved = self._shown_solution
         if (of := (table, grid)) != self._arranged_of:
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
-            self._merged = None
         selected = self._selected, self._entry
         fates = fate_pieces(solved, grid, selected, table.focus.deletions) if solved else ()
         marks = user_marks(table, grid, highlighted, self._picked)
         self._buttons = self.moves.pieces()
-        # A tile that moves over the view repaints it in each frame.
-        overlay = [*self._buttons, *marks, *fates]
-        if self._merged is None or overlay != self._merged[0]:
-            self._merged = overlay, signs_last(with_buttons(self._arranged, overlay))
-        return self._merged[1] + answer_marks(table, grid, self.answers.marks, self.answers.pointed)
+        return [
+            *signs_last(with_buttons(self._arranged, [*self._buttons, *marks, *fates])),
+            *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
+        ]
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:  # noqa: ARG002
