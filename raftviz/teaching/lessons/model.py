@@ -7,6 +7,7 @@ from typing import TypeVar
 import attrs
 
 from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.sim.actions.action import MISHAP, READ
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import ServerLabels
@@ -115,18 +116,27 @@ class LessonStep:
 class ChallengeRules:
     """The actions that a student may use in a challenge.
 
-    ``most`` is the maximum number of actions, or 0 for no limit.
+    ``most`` is the maximum number of actions, or 0 for no limit. With ``counts_moves``, the challenge
+    counts moves on the whiteboard instead, and ``allowed`` can also contain ``READ`` and ``MISHAP``.
     """
 
     allowed: tuple[str, ...] = ()
     forbidden: tuple[str, ...] = ()
     most: int = 0
+    counts_moves: bool = attrs.field(default=False, repr=False)
+
+    @property
+    def unit(self) -> str:
+        """What the challenge counts."""
+        return "move" if self.counts_moves else "action"
 
     def allows(self, word: str) -> bool:
         """Return whether the challenge allows actions that begin with ``word``, such as ``crash``.
 
         A wrong decision can reach almost every goal, so a challenge must allow ``decide`` by name.
         """
+        if word in (READ, MISHAP) and not self.counts_moves:
+            return True
         is_open = not self.allowed and word != "decide"
         return word not in self.forbidden and (is_open or word in self.allowed)
 

@@ -1,17 +1,38 @@
-"""Count moves as a puzzle does, however many clicks they take."""
+"""Count the moves of puzzles and challenges, however many clicks they take."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.action import Target
 
 
 def count_moves(actions: Iterable[acts.Action]) -> int:
-    """Count the actions. Votes belong to their election, and a leader's copies in a row are one move."""
-    moves, copying = 0, None
-    for action in actions:
-        if isinstance(action, acts.Copy):
-            moves += action.sender != copying
-            copying = action.sender
-        elif not isinstance(action, acts.ReachVoters):
-            moves, copying = moves + 1, None
+    """Count the moves of a puzzle, in which asking a voter is never a move."""
+    return len(group_moves([act for act in actions if not isinstance(act, acts.ReachVoters)]))
+
+
+def group_moves(actions: Sequence[acts.Action]) -> list[list[int]]:
+    """Return the indexes of the actions in each move.
+
+    A leader's copies in a row are one move. Votes belong to their election. Asking a voter is a move of
+    its own if the candidate has asked this voter before, or if the election is not among the actions.
+    """
+    moves: list[list[int]] = []
+    elections: dict[Target, tuple[list[int], set[Target]]] = {}
+    copying = None
+    for at, action in enumerate(actions):
+        if isinstance(action, acts.ReachVoters) and action.sender in elections:
+            election, asked = elections[action.sender]
+            is_first = asked.isdisjoint(action.receivers)
+            asked.update(action.receivers)
+            if is_first:
+                election.append(at)
+                continue
+        if isinstance(action, acts.Copy) and action.sender == copying:
+            moves[-1].append(at)
+            continue
+        moves.append([at])
+        copying = action.sender if isinstance(action, acts.Copy) else None
+        if isinstance(action, acts.Elect):
+            elections[action.sender] = moves[-1], set(action.receivers or ())
     return moves

@@ -70,6 +70,10 @@ class MessageSelector:
     id: int | None = None
 
 
+READ, MISHAP = "read", "mishap"
+"""The permissions for a request that only reads, and for a move that loses or holds something."""
+
+
 class ActionContext(Protocol):
     """The state of a cluster: its servers, clients and messages in flight."""
 
@@ -144,6 +148,11 @@ class Action:
     def meaning(cls) -> str:
         """Return what the action does, in a few sentences."""
         return " ".join(str(cls.__doc__).split())
+
+    @property
+    def needed_permissions(self) -> tuple[str, ...]:
+        """The words that a challenge must allow for this action."""
+        return (self.word, MISHAP) if getattr(self, "mishap", None) else (self.word,)
 
     @property
     def reach(self) -> Reach | None:

@@ -43,6 +43,12 @@ class Request(Action):
     phrase = "send the command “{command}”{client}{target}"
     activity = "send commands"
 
+    @property
+    def needed_permissions(self) -> tuple[str, ...]:
+        """A read needs a permission of its own."""
+        is_read = self.command.partition(" ")[0] == "get"
+        return (self.word, action.READ) if is_read else (self.word,)
+
     def check(self, scene: ActionContext) -> None:
         """Raise NoEffect if the client is still waiting for a response, or if this is an impossible move."""
         if self.client is not None:

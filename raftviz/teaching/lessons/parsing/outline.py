@@ -25,7 +25,7 @@ from raftviz.system.text_rules import words_in
 
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
-    "allow", "forbid", "acts", "former_names", "variant", "show", "hide",
+    "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
@@ -318,6 +318,8 @@ class LessonSummary:
     is_challenge: bool
     ids: LessonIds
     """The ids of the lesson and its steps. The ids of its questions are missing."""
+    counts_moves: bool = False
+    """See ``ChallengeRules``."""
 
     @property
     def steps(self) -> int:
@@ -363,5 +365,13 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
     former = {id_: step for step, (*_, ids) in zip(steps, titles, strict=True) for id_ in ids}
     ids = LessonIds(name, head.former_names, steps, former_steps=former)
     return LessonSummary(
-        name, path, head.title, head.part, head.order, head.minutes, head.is_challenge, ids
+        name,
+        path,
+        head.title,
+        head.part,
+        head.order,
+        head.minutes,
+        head.is_challenge,
+        ids,
+        head.has("moves"),
     )

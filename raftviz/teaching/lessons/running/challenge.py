@@ -4,22 +4,47 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.action import MISHAP, READ
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.history import Branch, BranchLabel
 from raftviz.files.session_writer import BranchOutline, Outline, SessionWriter
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import ChallengeRules, LessonStep
+from raftviz.teaching.lessons.blocks import Solution
+from raftviz.teaching.lessons.model import ChallengeRules, Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.outline import FrontMatter
+from raftviz.teaching.puzzles.move_count import group_moves
+
+ACTIVITIES = {word: kind.activity for word, kind in BY_WORD.items()} | {
+    READ: "read",
+    MISHAP: "lose or hold a part of a move",
+}
+"""All words that a challenge can allow, with the names that students read."""
+
+MOVE_KINDS = {
+    "elect": ("elect", "reach"),
+    "request": ("request", "wake"),
+    "read": ("request", "wake", READ),
+    "copy": ("copy",),
+    "crash": ("crash",),
+    "restart": ("restart",),
+    "mishaps": (MISHAP, "release", "deliver", "drop", "finish-write"),
+    "duplicate": ("duplicate",),
+    "partition": ("partition", "heal", "cut", "restore"),
+    "members": ("members",),
+    "new-server": ("new-server",),
+}
+"""The kinds of moves in the list ``moves``, with the words that each kind allows."""
 
 
 def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRules | None:
     """Return the rules of a challenge, or None for a lesson. Raises ScriptError for invalid rules."""
     if not head.is_challenge:
-        for key in ("allow", "forbid", "acts"):
+        for key in ("allow", "forbid", "moves", "acts"):
             if head.has(key):
                 raise head.error(
                     f"only challenges can have “{key}”; add “challenge: true” or delete this line",
@@ -28,6 +53,8 @@ def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRul
         return None
     most = head.number("acts", 1, 999, 999) if head.has("acts") else 0
     rules = ChallengeRules(_actions(head, "allow"), _actions(head, "forbid"), most)
+    if head.has("moves"):
+        rules = ChallengeRules(_moves(head), most=most, counts_moves=True)
     if rules.allowed and rules.forbidden:
         raise head.error(
             "“forbid” has no effect together with “allow”; delete one of the two lines", "forbid"
@@ -49,9 +76,32 @@ def _actions(head: FrontMatter, key: str) -> tuple[str, ...]:
     return found
 
 
+def _moves(head: FrontMatter) -> tuple[str, ...]:
+    """Return the words that the list ``moves`` allows."""
+    for key in ("allow", "forbid"):
+        if head.has(key):
+            message = f"“{key}” has no effect together with “moves”; delete one of the two lines"
+            raise head.error(message, key)
+    kinds = tuple(map(keyword, head.several("moves", "[elect, copy]")))
+    if not kinds:
+        raise head.error("“moves” needs at least one kind of move, such as [elect]", "moves")
+    for kind in kinds:
+        if kind not in MOVE_KINDS:
+            message = f"unknown kind of move “{kind}”; choose from {', '.join(MOVE_KINDS)}"
+            raise head.error(message, "moves")
+    return tuple(dict.fromkeys(word for kind in kinds for word in MOVE_KINDS[kind]))
+
+
 def action_names(words: Sequence[str]) -> list[str]:
     """Return the words that students read, such as “enable bugs” for the action ``variant-on``."""
-    return [BY_WORD[word].activity for word in words]
+    return [ACTIVITIES[word] for word in words]
+
+
+def best_known(lesson: Lesson) -> int:
+    """Return the number of moves in the solution of a challenge, or 0 if it has no solution."""
+    solutions = lesson.steps[0].all(Solution)
+    statements = (placed.statement for block in solutions for placed in block.statements)
+    return len(group_moves([done.act for done in statements if isinstance(done, ActionStatement)]))
 
 
 Part = tuple[Branch, int, int]
@@ -62,12 +112,14 @@ Part = tuple[Branch, int, int]
 class ActionCount:
     """How many actions a student has used in a challenge, and which of them are forbidden.
 
-    ``by_lesson`` says whether the lesson has shown the solution.
+    ``by_lesson`` says whether the lesson has shown the solution. If the challenge counts moves,
+    ``acts`` is their number, and ``moves`` has the indexes of the events with the actions of each move.
     """
 
     acts: int = 0
     forbidden_actions: tuple[str, ...] = ()
     by_lesson: bool = False
+    moves: tuple[tuple[int, ...], ...] = ()
 
     def obstacle(self, rules: ChallengeRules) -> str:
         """If the student's actions break a rule of the challenge, return a message.
@@ -78,7 +130,7 @@ class ActionCount:
             words = " and ".join(action_names(self.forbidden_actions))
             return f"Not allowed in this challenge: {words}. Go back in time, or restart the step."
         if rules.most and self.acts > rules.most:
-            most = counted(rules.most, "action")
+            most = counted(rules.most, rules.unit)
             return f"You used more than {most}. Go back in time, or restart the step."
         return ""
 

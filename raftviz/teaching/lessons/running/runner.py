@@ -16,7 +16,6 @@ import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy, Viewpoint
@@ -31,6 +30,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, StepCircumstances
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.challenge import ACTIVITIES
 from raftviz.teaching.lessons.running.client_plan import client_plan
 from raftviz.teaching.lessons.running.folding import Folding, PassageFolder
 from raftviz.teaching.lessons.running.open_questions import (
@@ -67,7 +67,7 @@ class LessonRun:
     ) -> None:
         self.lesson = lesson
         rules = lesson.rules
-        self._forbidden = frozenset(word for word in BY_WORD if rules and not rules.allows(word))
+        self._forbidden = frozenset(word for word in ACTIVITIES if rules and not rules.allows(word))
         self.is_slide = False
         """Whether a slide shows the lesson. Its solutions and votes cost the current student no points."""
         # The solutions start with a new session, so they say nothing about another session.

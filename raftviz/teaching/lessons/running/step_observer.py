@@ -8,6 +8,7 @@ from collections.abc import Collection
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.teaching.lessons.model import ChallengeRules
@@ -17,6 +18,7 @@ from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 from raftviz.teaching.lessons.running.slider_goals import positions_number, solution_of
 from raftviz.teaching.lessons.running.step_progress import shared_events
+from raftviz.teaching.puzzles.move_count import group_moves
 from raftviz.tools.experiments.studies import Positions
 
 
@@ -139,17 +141,21 @@ class StepObserver:
         branch = branch or self._session.branch
         count = self._session.count if count is None else count
         first = shared_events(self._progress.current.start, branch)
-        acts, by_lesson, forbidden = 0, False, dict[str, None]()
+        own, by_lesson = dict[int, Action](), False
         for number in reversed([*branch.act_numbers(first, count)]):
             event = branch[number].event
             is_solution = is_in(number, branch, self._blocks.solution_events)
             is_own = is_solution or not is_in(number, branch, self._blocks.lesson_events)
             if isinstance(event, Acted) and not event.note and is_own:
-                acts += 1
+                own[number] = event.act
                 by_lesson |= is_solution
-                if not rules.allows(event.act.word):
-                    forbidden[event.act.word] = None
-        return ActionCount(acts, tuple(forbidden), by_lesson)
+        words = dict.fromkeys(word for act in own.values() for word in act.needed_permissions)
+        forbidden = tuple(word for word in words if not rules.allows(word))
+        if not rules.counts_moves:
+            return ActionCount(len(own), forbidden, by_lesson)
+        numbers = [*own]
+        moves = tuple(tuple(numbers[at] for at in move) for move in group_moves([*own.values()]))
+        return ActionCount(len(moves), forbidden, by_lesson, moves)
 
     def _reopen_tasks(self) -> bool:
         """If the student has gone back in time, mark the tasks that were finished later as unfinished.
