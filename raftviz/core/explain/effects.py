@@ -10,7 +10,6 @@ import attrs
 
 from raftviz.core.explain.entry_words import MOST_NAMED
 from raftviz.core.explain.guarantees import guarantees_hold
-from raftviz.core.explain.receipts import entries_with
 from raftviz.core.properties.check_context import must_keep
 from raftviz.core.session.milestones import (
     Milestone,
@@ -20,6 +19,7 @@ from raftviz.core.session.milestones import (
     newly_committed,
     role_change,
 )
+from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.host import Host

@@ -6,13 +6,18 @@ from collections.abc import Iterable, Iterator
 import attrs
 
 from raftviz.core.sim.clients.client import Client, is_new_attempt
+from raftviz.core.sim.clients.confirmations import (
+    client_events,
+    confirmed_entry,
+    is_entry_lost,
+    response_in,
+)
 from raftviz.core.sim.events import Delivered
-from raftviz.core.sim.history import Branch, Moment, Record
+from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.repeats import skipped_between
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
-from raftviz.raft.messages import ClientResponse, NotLeader
+from raftviz.raft.messages import NotLeader
 from raftviz.raft.state_machine import (
     INVALID_COMMAND,
     SESSION_EXPIRED,
@@ -24,12 +29,6 @@ from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 
 _REFUSALS = (SESSION_EXPIRED, INVALID_COMMAND)
-
-_MOST_EVENTS = 200
-"""Only this number of the last events of each client is searched for receipts."""
-
-_MOST_ENTRIES = 500
-"""The entry of a receipt is searched among this number of the last entries."""
 
 
 @attrs.frozen
@@ -112,8 +111,8 @@ def receipt_words(command: str, result: str, machine: Machine | None = None) -> 
 
 def last_response(moment: Moment, client: Address) -> tuple[str, str] | None:
     """Return the command and the result of a client's latest receipt. This reads no log, so it is fast."""
-    for number in _changes(moment, client):
-        if response := _response_in(moment.branch[number]):
+    for number in client_events(moment, client):
+        if response := response_in(moment.branch[number]):
             return response[0].text, response[1]
     return None
 
@@ -122,10 +121,10 @@ def last_served(moment: Moment, clients: Iterable[Address]) -> Address:
     """Return the client that has got the latest receipt, or 0."""
     latest, served = -1, 0
     for client in clients:
-        for number in _changes(moment, client):
+        for number in client_events(moment, client):
             if number < latest:
                 break
-            if _response_in(moment.branch[number]):
+            if response_in(moment.branch[number]):
                 latest, served = number, client
                 break
     return served
@@ -139,12 +138,12 @@ def is_last_receipt_broken(moment: Moment, client: Address) -> bool:
 def receipt_in(branch: Branch, number: int) -> Receipt | None:
     """Return the receipt that a client got in an event, or None."""
     record = branch[number]
-    if (response := _response_in(record)) is None or not isinstance(record.event, Delivered):
+    if (response := response_in(record)) is None or not isinstance(record.event, Delivered):
         return None
     (command, result), cause = response, record.event.flight.cause
     if cause < 0 or not isinstance(host := branch[cause].after, Host):
         return Receipt(number, command, result, None, is_broken=False)
-    entry, machine = _entry_of(command, branch[cause].before, host), host.server.replica.machine
+    entry, machine = confirmed_entry(branch, number), host.server.replica.machine
     return Receipt(number, command, result, entry, is_broken=False, machine=machine)
 
 
@@ -194,16 +193,20 @@ def tickets_for_one_seat(receipts: Iterable[Receipt]) -> tuple[Receipt, ...]:
 
 
 def _receipts_of(moment: Moment, client: Address) -> Iterator[Receipt]:
-    for number in _changes(moment, client):
+    for number in client_events(moment, client):
         if receipt := receipt_in(moment.branch, number):
-            yield receipt.broken if receipt.entry and _is_lost(moment, receipt.entry) else receipt
+            yield (
+                receipt.broken
+                if receipt.entry and is_entry_lost(moment, receipt.entry)
+                else receipt
+            )
 
 
 def is_rejected(moment: Moment, client: Client) -> bool:
     """Return whether the server that a client asked last has responded that it is not the leader."""
     if (operation := client.operation) is None:
         return False
-    for number in _changes(moment, client.id):
+    for number in client_events(moment, client.id):
         record = moment.branch[number]
         if not isinstance(record.before, Client) or is_new_attempt(record.before, operation):
             break
@@ -212,57 +215,3 @@ def is_rejected(moment: Moment, client: Client) -> bool:
             if isinstance(message, NotLeader) and message.serial == operation.command.serial:
                 return True
     return False
-
-
-def _changes(moment: Moment, client: Address) -> Iterator[int]:
-    """Yield the numbers of the last events of a client, newest first."""
-    count = moment.count
-    for _ in range(_MOST_EVENTS):
-        if (number := moment.branch.last_change(client, count)) is None:
-            return
-        yield number
-        count = number
-
-
-def _response_in(record: Record) -> tuple[Command, str] | None:
-    before, after, event = record.before, record.after, record.event
-    if not (
-        isinstance(before, Client) and isinstance(after, Client) and isinstance(event, Delivered)
-    ):
-        return None
-    message = event.flight.message
-    if before.operation is None or after.operation or not isinstance(message, ClientResponse):
-        return None
-    return before.operation.command, "?" if "result" in event.flight.unknown else message.result
-
-
-def entries_with(command: Command, host: Host) -> list[Entry]:
-    """Return the recent entries of a server that contain a request, oldest first."""
-    log = host.server.log
-    entries = log.slice_with_compacted(max(1, log.last_index - _MOST_ENTRIES), log.last_index)
-    return [entry for entry in entries if entry.command == command]
-
-
-def _entry_of(command: Command, before: object, responder: Host) -> Entry | None:
-    """Return the entry that gave a response its result. A skipped repeat has the result of the first entry."""
-    entries = entries_with(command, responder)
-    if entries[1:] and isinstance(before, Host):
-        old, new = before.server, responder.server
-        skipped = skipped_between(old, new)
-        for entry in entries:
-            if old.last_applied < entry.index <= new.last_applied and entry.index not in skipped:
-                return entry
-    return entries[0] if entries else None
-
-
-def _is_lost(moment: Moment, entry: Entry) -> bool:
-    """Return whether no server has an entry, or one has applied another. A deleted copy is no loss."""
-    servers = [host.server for host in moment.state.hosts.values()]
-    lacking = [
-        server
-        for server in servers
-        if entry.index > server.log.snapshot_index and server.log.term_at(entry.index) != entry.term
-    ]
-    return len(lacking) == len(servers) or any(
-        min(server.last_applied, server.log.last_index) >= entry.index for server in lacking
-    )

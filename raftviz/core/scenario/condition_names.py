@@ -16,6 +16,8 @@ from raftviz.core.scenario.value_types import (
 )
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache
+from raftviz.core.sim.clients.confirmations import is_ticket_lost
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import members_of
 from raftviz.core.sim.split_vote import split_votes
@@ -212,6 +214,11 @@ NAMES: dict[str, Name] = {
         lambda cache, scene: len(cache.statistics(scene).lost_commands),
         "the number of commands that were confirmed to a client but are no longer on any disk",
         needs_cache=True,
+    ),
+    "ticket_is_lost": Name(
+        lambda scene: is_ticket_lost(Moment(scene.history, *scene.place, scene.time_us)),
+        "whether a ticket is torn: no server has its booking, or a server has applied another entry at its index",
+        SWITCH,
     ),
     "connected": Name(
         lambda cache, scene: len(cache.statistics(scene).connected_servers),

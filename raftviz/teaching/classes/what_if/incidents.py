@@ -7,12 +7,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from raftviz.core.explain.receipts import entries_with
 from raftviz.core.session.leadership import reaches_majority
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import read_command
 from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft import messages

@@ -5,7 +5,6 @@ With the clock, timers cause the elections and copies. On the whiteboard, they a
 
 from collections.abc import Callable, Iterable
 
-from raftviz.core.explain.receipts import entries_with
 from raftviz.core.session.leadership import (
     best_candidates,
     copy_to_all,
@@ -22,6 +21,7 @@ from raftviz.core.sim.actions.possible_moves import (
     next_command,
 )
 from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.log import Command

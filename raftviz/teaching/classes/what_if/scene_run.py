@@ -1,11 +1,11 @@
 """A copy of a run that is simulated scene by scene, with a text for each scene."""
 
-from raftviz.core.explain.receipts import entries_with
 from raftviz.core.explain.visible_harm import visible_harm
 from raftviz.core.properties.properties import Property
 from raftviz.core.session.detour import checked_past
 from raftviz.core.session.side_run import SideRun
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.repeats import skipped_with_compacted
