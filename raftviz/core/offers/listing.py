@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.core.offers import clients, members, moves, network
-from raftviz.core.offers.mishaps import failing_moves, mishap_offers
+from raftviz.core.offers.mishaps import LOSE_OR_HOLD, failing_moves, mishap_offers
 from raftviz.core.offers.offer import Offer, group_of, offer_of, possible
 from raftviz.core.session.selection import (
     Picked,
@@ -49,7 +49,7 @@ _WORDS: dict[type[acts.ServerAction], tuple[str, str, str]] = {
 }
 """The id, the label and the title of each action that needs only a server."""
 
-_RECEIVE, _MISHAPS = ("receive", "Receive"), ("mishaps", "Lose or hold")
+_RECEIVE, _MISHAPS = ("receive", "Receive"), ("mishaps", LOSE_OR_HOLD)
 
 
 def offers_for(moment: Moment, picked: Picked | None) -> Iterator[Offer]:

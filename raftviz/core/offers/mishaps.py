@@ -2,11 +2,14 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from typing import TypeGuard
 
 import attrs
 
 from raftviz.core.offers.moves import move_offer, move_words
+from raftviz.core.offers.network import message_words
 from raftviz.core.offers.offer import Offer, group_of
+from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.events import Wrote
@@ -18,6 +21,8 @@ from raftviz.raft.state_machine import passenger_of
 MISHAP = "mishap"
 """The id of the offers in which a move goes wrong."""
 
+LOSE_OR_HOLD = "Lose or hold"
+
 
 @attrs.frozen
 class FailingMove:
@@ -26,6 +31,14 @@ class FailingMove:
     move: acts.Action
     mishap: Mishap
     clients: tuple[int, ...]
+
+
+def may_go_wrong(move: object, moment: Moment) -> TypeGuard[acts.Action]:
+    """Return whether the place permits mishaps for this kind of move. This needs no trial."""
+    if isinstance(move, acts.Release):
+        return not moment.permissions.obstacle(acts.Drop.word)
+    is_permitted = not moment.permissions.obstacle(action.MISHAP)
+    return is_permitted and isinstance(move, acts.ReachVoters | acts.Copy)
 
 
 def failing_moves(move: object, moment: Moment) -> Iterator[FailingMove]:
@@ -68,8 +81,8 @@ def mishap_offers(moment: Moment, moves: Iterable[object]) -> Iterator[Offer]:
     yield from (group_of("mishap-kind", words, choices.copy) for words, choices in groups.items())
     for held in moves:
         if isinstance(held, acts.Release):
-            loss = acts.Drop(held.choice)
-            yield move_offer(moment, MISHAP, move_words(loss, moment), loss)
+            words = f"Drop {message_words(moment, held.flight(moment.state))}"
+            yield move_offer(moment, MISHAP, words, acts.Drop(held.choice))
 
 
 def _mishap_words(failing: FailingMove, moment: Moment) -> str:

@@ -22,7 +22,7 @@ _MOST_MESSAGES = 8
 
 def message_offers(moment: Moment, flight: Flight) -> Iterator[Offer]:
     """Yield what can be done to a message in flight."""
-    choice, message = selector_of(flight), _message_words(moment, flight)
+    choice, message = selector_of(flight), message_words(moment, flight)
 
     def offer(id_: str, verb: str, action: acts.Action, *, has_button: bool = True) -> Offer:
         return offer_of(moment, (id_, verb, f"{verb} {message}"), action, has_button=has_button)
@@ -46,7 +46,8 @@ def message_offers(moment: Moment, flight: Flight) -> Iterator[Offer]:
         )
 
 
-def _message_words(moment: Moment, flight: Flight) -> str:
+def message_words(moment: Moment, flight: Flight) -> str:
+    """Return the name of a message, without the ideas that the place hides."""
     return shown_text(flight_words(flight, moment.naming), moment) or "the message"
 
 
@@ -58,7 +59,7 @@ def messages_of(moment: Moment, address: int) -> Iterator[Offer]:
         if address in (flight.source, flight.target)
     ]
     for flight in flights[:_MOST_MESSAGES]:
-        title = str(capitalized(_message_words(moment, flight)))
+        title = str(capitalized(message_words(moment, flight)))
         yield group_of("message", title, partial(message_offers, moment, flight))
 
 

@@ -75,7 +75,7 @@ def _tools_for(act: object) -> list[str]:
 
 
 def needs_mishaps(lesson: model.Lesson, step: model.LessonStep) -> bool:
-    """Return whether the whiteboard shows its link that loses or holds a message."""
+    """Return whether the moves of the whiteboard have the arrow that loses or holds a message."""
     solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
     done = (statement.act for statement in solution if isinstance(statement, ActionStatement))
     is_used = any(isinstance(act, acts.ExchangeMove) and act.reach.mishap for act in done)

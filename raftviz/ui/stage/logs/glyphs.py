@@ -76,6 +76,17 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield Figure(shape, fill=theme.text)
         case pieces.CapsuleLook():
             yield from _capsule(look, box, theme, typeface)
+        case pieces.MishapsLook():
+            yield from _mishaps_arrow(look, box, theme)
+
+
+def _mishaps_arrow(look: pieces.MishapsLook, box: Box, theme: Theme) -> Drawing:
+    if look.is_button:
+        outline = Stroke(theme.accent, theme.stroke)
+        yield Figure(rounded(box.grown(-0.5, -0.5), 4), outline, theme.accent_soft)
+    side = min(box.w, 1.4 * box.h)
+    arrow = Box.around(*box.at(0.5, 0.5), 0.27 * side, 0.16 * side)
+    yield Figure(polygon((arrow.at(0, 0), arrow.at(1, 0), arrow.at(0.5, 1))), fill=theme.accent)
 
 
 def _progress(share: float, box: Box, theme: Theme) -> Drawing:

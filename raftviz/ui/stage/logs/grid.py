@@ -30,7 +30,7 @@ INDENT = 0.6
 TEXT_LINE = 1.25
 """The height of a line of text."""
 
-MENU_BUTTON = 1.6
+MENU_BUTTON, MISHAP_ARROW = 1.6, 1.4
 """The width of the button that opens all moves of a row."""
 
 _TWO_LINKS = 50
@@ -102,8 +102,9 @@ class LogsRoom(NamedTuple):
     has_bar: bool = False
     """Whether the buttons stand in a bar outside the cards."""
     most_links: int = 2
-    """The number of links for changing the members below the cards. The ``mishaps_link`` follows them."""
-    mishaps_link: str = ""
+    """The number of links for changing the members below the cards."""
+    has_mishaps: bool = False
+    """Whether each move that can go wrong has an arrow that opens its mishaps."""
     facts_ink: Ink = "muted"
     has_key_of_cards: bool = False
     """Whether the key explains each fill of the tiles, and nothing of the ring."""

@@ -166,8 +166,16 @@ class CapsuleLook:
     size: int = 12
 
 
+@attrs.frozen
+class MishapsLook:
+    """The arrow that opens the mishaps of a move. In the key, it is no button."""
+
+    is_button: bool = True
+
+
 Look = (
     TileLook
+    | MishapsLook
     | TextLook
     | OutlineLook
     | HeadLook

@@ -2,8 +2,6 @@
 
 from raftviz.ui.stage.logs.grid import LogsRoom
 
-LOSE_OR_HOLD = "Lose or hold…"
-
 
 def lesson_room(room: LogsRoom) -> LogsRoom:
     """Return the measures beside a text, which can point at any entry."""
@@ -20,10 +18,3 @@ def slide_room(room: LogsRoom) -> LogsRoom:
         facts_ink="text",
         has_key_of_cards=True,
     )
-
-
-def mishaps_link(room: LogsRoom) -> str:
-    """Return the longest text for the link below the cards that leaves space for the key."""
-    if room.width < 42 * room.size:
-        return "Lose…"
-    return "Lose or hold a message…" if room.width >= 54 * room.size else LOSE_OR_HOLD

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.bug_badge import rules_mark
-from raftviz.ui.stage.logs.grid import LogGrid
+from raftviz.ui.stage.logs.grid import MISHAP_ARROW, LogGrid
 from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.marks import subject_marks
 from raftviz.ui.stage.logs.pieces import (
@@ -23,6 +23,7 @@ from raftviz.ui.stage.logs.pieces import (
     HeartbeatLook,
     Look,
     MachineLook,
+    MishapsLook,
     Piece,
     PointerLook,
     ScenePart,
@@ -53,6 +54,9 @@ _KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
 """Groups of symbols, each symbol with its wordings."""
 
 _SMALLEST_KEY_PX = 14
+
+_LONG_KEY = 54
+"""From this width on, in multiples of the text size, the arrow of the moves has its long explanation."""
 
 _KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
 
@@ -157,8 +161,13 @@ def _key(grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None) ->
         shortest = sum(text_width(texts[-1], size) / size + 2 for _, texts in chain(*groups))
         size = max(_SMALLEST_KEY_PX, int(min(0.85 * size, line.w / (shortest + 0.5))))
     left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
-    if link := grid.room.mishaps_link:
-        left += text_width(link, size, bold=True)
+    if grid.room.has_mishaps:
+        arrow = line._replace(x=left, w=MISHAP_ARROW * size)
+        words = "lose or hold a message" if line.w >= _LONG_KEY * size else "lose or hold"
+        label = line._replace(x=left + arrow.w, w=text_width(words, size) + 2)
+        yield Piece(MishapsLook(is_button=False), arrow)
+        yield Piece(TextLook(words, size, align=-1), label)
+        left = label.x + label.w
     if badge:
         yield badge
         left = line.x + badge.box.w + size

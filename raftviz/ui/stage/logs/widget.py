@@ -24,6 +24,7 @@ from raftviz.core.session.selection import (
     PickedServer,
     server_of,
 )
+from raftviz.core.sim.actions.action import MISHAP
 from raftviz.core.sim.actions.types import Action, Elect
 from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Log
@@ -47,7 +48,7 @@ from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces
 from raftviz.ui.stage.logs.renderer import LogsRenderer
-from raftviz.ui.stage.logs.rooms import LOSE_OR_HOLD, lesson_room, mishaps_link, slide_room
+from raftviz.ui.stage.logs.rooms import lesson_room, slide_room
 from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import table_words
 from raftviz.ui.stage.model.cards.candidacies import with_candidacies
@@ -305,7 +306,7 @@ class LogsView(PaintedArea):
         self._fit()
 
     def set_mishaps_needed(self, *, needed: bool) -> None:
-        """Set whether the step of a lesson shows the link that loses or holds a message."""
+        """Set whether the step of a lesson offers to lose or hold the messages of a move."""
         if needed != self._step_needs_mishaps:
             self._step_needs_mishaps = needed
             self._fit()
@@ -335,9 +336,9 @@ class LogsView(PaintedArea):
         if not (state and state.is_whiteboard and has_buttons and not self._is_editing):
             return room
         if not self.is_in_lesson:
-            return room._replace(mishaps_link=mishaps_link(room))
-        if self._step_needs_mishaps:  # The text of a step can name the link.
-            return room._replace(mishaps_link=LOSE_OR_HOLD, most_links=0)
+            return room._replace(has_mishaps=True)
+        if self._step_needs_mishaps and MISHAP not in state.moment.permissions.forbidden:
+            return room._replace(has_mishaps=True, most_links=0)
         return room
 
     def _fit(self) -> None:
@@ -384,7 +385,10 @@ class LogsView(PaintedArea):
         is_free = staging and (not staging.hides_moves or self.offers_skip())
         if state and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._is_editing
-            model = CardMoves(state, table, self._selected, is_editing=self._is_editing)
+            repeats = self._step_needs_mishaps or not self.is_in_lesson
+            model = CardMoves(
+                state, table, self._selected, is_editing=self._is_editing, repeats_votes=repeats
+            )
             offers = model.offers(visible_cards(table, grid), adds_servers=adds)
             self.moves.model, self.moves.offers = model, MoveOffers(offers, table, grid)
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
+from raftviz.core.offers.mishaps import LOSE_OR_HOLD
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.highlights import named_servers
@@ -116,7 +117,11 @@ class _StageSearch:
     def _is_of_kind(self, piece: pieces.Piece) -> bool:
         kind = self._pointer.kind
         match kind, piece.look:
-            case ("card" | "server", pieces.CardLook()) | ("value", pieces.MachineLook()):
+            case (
+                ("card" | "server", pieces.CardLook())
+                | ("value", pieces.MachineLook())
+                | ("button", pieces.MishapsLook())
+            ):
                 return True
             case "value", pieces.FactsLook(facts=facts) | pieces.NoteLook(facts=facts):
                 words = self._pointer.words
@@ -138,8 +143,10 @@ class _StageSearch:
         kind, words = self._pointer.kind, self._pointer.words
         labels = _labels(draw_look(piece.look, piece.box, self._theme, self._typeface))
         text = " ".join(label.text for label in labels)
-        if kind == "button" and isinstance(piece.look, pieces.CapsuleLook):
-            if _is_title(words, " ".join(piece.look.lines)):
+        if kind == "button":
+            look = piece.look
+            title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
+            if _is_title(words, title):
                 yield piece.box
         elif isinstance(piece.look, pieces.BandLook):
             # Lessons of earlier releases can quote other labels of the committed entries.

@@ -11,7 +11,7 @@ from raftviz.core.session.moves import last_move
 from raftviz.core.sim.actions.types import Copy
 from raftviz.core.sim.links.reach import Mishap
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, sentence
-from tests.ui.stage.logs.whiteboard_clicks import middle, thing
+from tests.ui.stage.logs.whiteboard_clicks import click_with_mishap, middle, open_mishaps, thing
 
 
 def mishaps(session, *receivers):
@@ -73,13 +73,11 @@ def test_the_menu_key_offers_the_mishaps_of_the_selected_move(shared_window):
 
 
 @pytest.mark.slow
-def test_the_link_below_the_cards_loses_a_ticket(shared_window):
+def test_the_arrow_of_a_move_loses_a_ticket(shared_window):
     person = shared_window.open(board("elect S1 with S2", "3 machine=seats"))
     thing(person, "Ann books at S1").press()
     person.window.controller.finish_move()
-    thing(person, "Lose or hold a message…").press()
-    choose("Lose the result (ticket for Ann)", "S1 copies Ann's booking to S2")
-    person.window.controller.finish_move()
+    click_with_mishap(person, "S1 copies Ann's booking to S2", "Lose the result (ticket for Ann)")
     assert person.state.hosts[1].server.commit_index == 1
     assert any(client.operation for client in person.state.clients.values())
 
@@ -94,9 +92,24 @@ def test_a_selected_server_offers_the_mishaps_of_the_move_to_it(shared_window):
 
 
 @pytest.mark.slow
-def test_the_link_below_the_cards_loses_a_held_message(shared_window):
+def test_the_arrow_of_a_delivery_drops_a_held_message(shared_window):
     person = shared_window.open(board(f"{WRITTEN}; copy S1 -> S2 but hold request; crash S1"))
-    thing(person, "Lose or hold a message…").press()
-    choose(QApplication.activePopupWidget().actions()[-1].text())
-    person.window.controller.finish_move()
+    (delivery,) = (it for it in person.window.logs.moves.things() if it.key == (2, "waiting"))
+    click_with_mishap(person, delivery.name, "Drop")
     assert (logs(person.session), len(person.state.flights)) == ("1 - - - -", 0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("moves", "name"),
+    [
+        ("elect S1", "The vote request of S1 reaches S2"),
+        (WRITTEN, "S1 copies x=A to S2"),
+        (f"{WRITTEN}; request x=B to S1", "S1 copies x=A to S2"),
+    ],
+)
+def test_each_move_lists_its_mishaps_in_the_same_order(shared_window, moves, name):
+    menu = open_mishaps(shared_window.open(board(moves)), name)
+    titles = [entry.text() for entry in menu.actions()]
+    menu.close()
+    assert titles == [mishap.words.capitalize() for mishap in Mishap][:5]

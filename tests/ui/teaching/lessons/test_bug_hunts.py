@@ -141,8 +141,7 @@ def test_a_search_on_the_whiteboard_offers_to_hold_a_message(person: Person) -> 
     person.window.lessons.steps.go(1)
     QApplication.processEvents()
     names = [thing.name for thing in person.window.logs.accessible_things()]
-    assert "Lose or hold a message…" in names
-    assert person.window.logs.grid.room.mishaps_link == "Lose or hold…"
+    assert any(name.startswith("Lose or hold: S1 ") for name in names)
 
 
 def press(person: Person, name: str) -> None:

@@ -23,7 +23,8 @@ def click(window, name):
     """Click a button of the window, or one on a card, such as “S1 Crash”."""
     logs = window.stage.logs
     for offer in reversed(logs.moves.offers.all if logs.moves.offers else ()):
-        if offer.look and name in " ".join((f"S{offer.server}", *offer.look.lines)):
+        lines = getattr(offer.look, "lines", (logs.moves.words(offer),))
+        if offer.look and name in " ".join((f"S{offer.server}", *lines)):
             center = QPoint(*map(round, offer.box.at(0.5, 0.5)))
             QTest.mouseClick(logs.viewport(), Qt.MouseButton.LeftButton, pos=center)
             return

@@ -19,7 +19,7 @@ from raftviz.core.analysis.position import HIGHEST_TERM
 from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.offers.listing import offers_for
-from raftviz.core.offers.mishaps import mishap_offers
+from raftviz.core.offers.mishaps import may_go_wrong, mishap_offers
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.qt.accessibility import Thing, say_selected
@@ -31,16 +31,14 @@ from raftviz.ui.base.widgets.painted_area import PaintedArea
 from raftviz.ui.stage.logs.moves.offers import MoveOffer, MoveOffers
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.model.cards.moves import CardMoves
-from raftviz.ui.stage.model.cards.offers import BoardCommand
+from raftviz.ui.stage.model.cards.offers import BoardCommand, MishapChoice
 from raftviz.ui.stage.offer_menu import offer_menu
 
 _Key = Qt.Key
 
 _TAB_REASONS = Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason
 
-_CAN_GO_WRONG = (acts.ReachVoters, acts.Copy, acts.Release)
-
-_NO_MISHAP = "No server can send a request now. Click “Time out” first."
+_NO_MISHAP = "This move sends no message that you can lose or hold."
 
 
 class RowsInput(QObject):
@@ -118,12 +116,9 @@ class RowsInput(QObject):
 
     def tooltip(self, offer: MoveOffer) -> str:
         """Return what an offer does, and how to let it go wrong."""
-        hint = (
-            "\nRight-click to let this move go wrong."
-            if isinstance(offer.move, _CAN_GO_WRONG)
-            else ""
-        )
-        return self.words(offer) + hint
+        if self.model and may_go_wrong(offer.move, self.model.state.moment):
+            return f"{self.words(offer)}\nRight-click to let this move go wrong."
+        return self.words(offer)
 
     def _spoken_words(self, offer: MoveOffer) -> str:
         """Lessons call the button for a write by its sign, so its description has the sign."""
@@ -158,8 +153,8 @@ class RowsInput(QObject):
         elif offer.move is BoardCommand.MENU and self.model:
             listed = offers_for(self.model.state.moment, PickedServer(offer.server))
             self._open_below(offer, offer_menu(listed, self.offer_taken.emit, self._view))
-        elif offer.move is BoardCommand.MISHAPS and self.offers:
-            self._offer_mishaps(offer, [other.move for other in self.offers.all])
+        elif isinstance(offer.move, MishapChoice):
+            self._offer_mishaps(offer, offer.move.move)
         elif not isinstance(offer.move, PositionEdit):
             self.move_wanted.emit(offer.move)
         elif offer.move.term is None:
@@ -167,10 +162,10 @@ class RowsInput(QObject):
         else:
             self._ask_term(offer.move, offer.box)
 
-    def _offer_mishaps(self, offer: MoveOffer, moves: list[object]) -> None:
+    def _offer_mishaps(self, offer: MoveOffer, move: acts.Action) -> None:
         assert self.model is not None
         moment = self.model.state.moment
-        menu = offer_menu(mishap_offers(moment, moves), self.offer_taken.emit, self._view)
+        menu = offer_menu(mishap_offers(moment, [move]), self.offer_taken.emit, self._view)
         if menu.isEmpty():
             menu.addAction(_NO_MISHAP).setEnabled(False)
         self._open_below(offer, menu)
@@ -227,9 +222,9 @@ class RowsInput(QObject):
     def _handle_context_menu(self, event: QContextMenuEvent) -> bool:
         by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
         offer = self._focused_offer if by_key else self.offer_at(QPointF(event.pos()))
-        if offer is None or not isinstance(offer.move, _CAN_GO_WRONG):
+        if not (offer and self.model and may_go_wrong(offer.move, self.model.state.moment)):
             return False
-        self._offer_mishaps(offer, [offer.move])
+        self._offer_mishaps(offer, offer.move)
         return True
 
     def _handle_mouse(self, event: QMouseEvent) -> bool:

@@ -1,6 +1,6 @@
 """The places in the rows at which the user can act: buttons, and the moves of the whiteboard."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 from msgspec.structs import replace
@@ -9,13 +9,14 @@ from raftviz.core.explain.member_changes import change_at
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.stage.logs.grid import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
+from raftviz.ui.stage.logs.grid import MARGIN, MENU_BUTTON, MISHAP_ARROW, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.headings import receipts_line
 from raftviz.ui.stage.logs.pieces import (
     SELECTION,
     CapsuleLook,
     FactsLook,
     Look,
+    MishapsLook,
     NoteLook,
     Piece,
     TextLook,
@@ -53,17 +54,43 @@ def visible_cards(table: LogsTable, grid: LogGrid) -> VisibleCards:
     """Return the part of a table that has room for offers."""
     rows = grid.places.visible if grid.room.has_menus else ()
     servers = [table.rows[at].server for at in rows]
-    return VisibleCards(servers, grid.indexes, grid.places.has_buttons)
+    return VisibleCards(servers, grid.indexes, grid.places.has_buttons, grid.room.has_mishaps)
 
 
 class MoveOffers:
     """Places the offers of the cards, and leaves out those that do not fit."""
 
-    def __init__(self, offers: Iterable[CardOffer], table: LogsTable, grid: LogGrid) -> None:
+    def __init__(self, offers: Sequence[CardOffer], table: LogsTable, grid: LogGrid) -> None:
         self.table, self.grid, self._size = table, grid, grid.shape.small
         self._rows = {row.server: at for at, row in enumerate(table.rows)}
         self._widths = [round(wide * self._size) for wide in _BUTTONS]
-        self.all = [*filter(None, map(self._placed, offers))]
+        self._arrow = round(MISHAP_ARROW * self._size) if grid.room.has_mishaps else 0
+        self._widths[1] += self._arrow
+        self._cells = {(it.server, it.number) for it in offers if it.spot in ("slot", "write")}
+        self.all = [part for offer in offers for part in self._parts(offer)]
+
+    def _parts(self, offer: CardOffer) -> Iterator[MoveOffer]:
+        """Yield the place of an offer. If the move can go wrong, also yield that of its arrow."""
+        if (whole := self._placed(offer)) is None:
+            return
+        if offer.mishaps is None:
+            yield whole
+            return
+        box, arrow = self._with_arrow(offer, whole)
+        yield attrs.evolve(whole, box=box)
+        place, is_quiet = f"mishaps of {whole.place}", whole.is_quiet or whole.look is None
+        yield MoveOffer(offer.server, place, offer.mishaps, arrow, MishapsLook(), is_quiet)
+
+    def _with_arrow(self, offer: CardOffer, whole: MoveOffer) -> tuple[Box, Box]:
+        """Return the boxes of a move and its arrow. If the next column is taken, the arrow is below."""
+        box, following = whole.box, offer.number + 1
+        is_free = following in self.grid.indexes and (offer.server, following) not in self._cells
+        if offer.spot != "slot":
+            box = box._replace(w=box.w - self._arrow)
+        elif not (is_free and whole.look):
+            upper = box._replace(h=box.h - box.h // 3)
+            return upper, box._replace(y=box.y + upper.h, h=box.h // 3)
+        return box, box._replace(x=box.x + box.w, w=self._arrow)
 
     def _placed(self, offer: CardOffer) -> MoveOffer | None:
         if not offer.server:
@@ -84,14 +111,9 @@ class MoveOffers:
             wide = _BUTTONS[0] * size
             box = receipts_line(grid)._replace(x=grid.room.width - wide - MARGIN, w=wide)
             return MoveOffer(0, offer.spot, offer.move, box, CapsuleLook(words, "button", size))
-        links = grid.links
-        if offer.spot == "mishaps" and (link := grid.room.mishaps_link):
-            words, wide = (link,), text_width(link, size, bold=True) + size / 2
-            box = grid.footer.moved(sum(place.w for place in links), 0)._replace(w=wide)
-        elif words and offer.number < len(links):
-            box = links[offer.number]
-        else:
+        if offer.number >= len(grid.links):
             return None
+        box = grid.links[offer.number]
         return MoveOffer(0, offer.spot, offer.move, box, CapsuleLook(words, "link", size))
 
     def _button(self, offer: CardOffer, at: int) -> MoveOffer:
@@ -124,10 +146,11 @@ class MoveOffers:
         y, high = self._bottom_line(at, grid.machine.h if grid.machine else grid.shape.high)
         x, left = grid.note.x + grid.note.w, min(grid.note.x, grid.shape.right)
         if offer.beside and x - (taken := self._width_of(offer.beside)) >= left:
-            x -= taken + 4
+            x -= taken + self._arrow + 4
         wide = self._width_of(offer.words[0])
-        if x - wide < left:
+        if x - wide + self._arrow < left:
             return None
+        wide = min(wide + self._arrow if offer.mishaps else wide, int(x - left))
         box, look = Box(x - wide, y, wide, high), CapsuleLook(offer.words, "offer", size)
         return MoveOffer(offer.server, offer.spot, offer.move, box, look, offer.is_quiet)
 
@@ -186,7 +209,7 @@ class MoveOffers:
 
 def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
     """Yield the pieces of the rows, and then the buttons. Lines of text and gaps give way to them."""
-    boxes = [button.box for button in buttons if isinstance(button.look, CapsuleLook)]
+    boxes = [button.box for button in buttons if isinstance(button.look, CapsuleLook | MishapsLook)]
     for piece in pieces:
         box = piece.box
         if isinstance(piece.look, NoteLook | FactsLook):

@@ -3,6 +3,9 @@
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+import attrs
+from msgspec.structs import replace
+
 from raftviz.core.analysis.position import MOST_SERVERS
 from raftviz.core.analysis.position_edits import PositionEdit, PositionPart
 from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
@@ -10,6 +13,7 @@ from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.offers import moves
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.offers.listing import offers_for, server_offer, timer_offer
+from raftviz.core.offers.mishaps import LOSE_OR_HOLD, may_go_wrong
 from raftviz.core.offers.offer import Offer
 from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedServer
@@ -19,7 +23,14 @@ from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Candidate, Follower
 from raftviz.ui.stage.model.cards.edits import edit_offers
-from raftviz.ui.stage.model.cards.offers import PLUS, BoardCommand, CardOffer, Offered, VisibleCards
+from raftviz.ui.stage.model.cards.offers import (
+    PLUS,
+    BoardCommand,
+    CardOffer,
+    MishapChoice,
+    Offered,
+    VisibleCards,
+)
 from raftviz.ui.stage.model.cards.table import LogsTable, election_of, leaders_of
 from raftviz.ui.stage.model.state import StageState
 
@@ -37,11 +48,18 @@ class CardMoves:
     """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest."""
 
     def __init__(
-        self, state: StageState, table: LogsTable, selected: int = 0, *, is_editing: bool = False
+        self,
+        state: StageState,
+        table: LogsTable,
+        selected: int = 0,
+        *,
+        is_editing: bool = False,
+        repeats_votes: bool = False,
     ) -> None:
         self.state, self._table, self._selected = state, table, selected
         self._cluster, self._is_whiteboard = state.cluster, state.is_whiteboard
         self._is_editing = is_editing and self._is_whiteboard
+        self._repeats_votes = repeats_votes
         leaders = [host.id for host in leaders_of(state.cluster.hosts)]
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._rests = not self._is_whiteboard or rests(state.moment)
@@ -67,13 +85,18 @@ class CardMoves:
                     offers += self._of_card(server, visible)
             if adds_servers:
                 offers += self._links()
-            if self._is_whiteboard:
-                offers.append(CardOffer(0, "mishaps", BoardCommand.MISHAPS))
+            if visible.has_mishaps:
+                offers = [*map(self._with_mishaps, offers)]
         if not self._rests:
             offers.append(CardOffer(0, "skip", BoardCommand.SKIP, ("Skip",)))
         if forbidden := moment.permissions.forbidden:
             return [offer for offer in offers if _word_of(offer.move) not in forbidden]
         return offers
+
+    def _with_mishaps(self, offer: CardOffer) -> CardOffer:
+        if offer.spot != "server" and may_go_wrong(offer.move, self.state.moment):
+            return replace(offer, mishaps=MishapChoice(offer.move))
+        return offer
 
     def _links(self) -> Iterator[CardOffer]:
         addition, change = BoardCommand.ADD_SERVER, BoardCommand.CHANGE_MEMBERS
@@ -128,6 +151,8 @@ class CardMoves:
         if has_held_write(self._cluster.hosts[server]):
             yield server_offer(moment, acts.FinishWrite, server), False
         yield from ((offer, False) for offer in self._votes(server))
+        if self._repeats_votes:
+            yield from self._further_vote(server, leader)
         if leader:
             is_needed = self._rests and self._has_no_slot(leader, server)
             yield moves.copy_offer(moment, leader, server), not is_needed
@@ -146,6 +171,18 @@ class CardMoves:
                 yield moves.all_votes_offer(moment, candidate)
             elif server in unasked:
                 yield moves.vote_offer(moment, candidate, server)
+
+    def _further_vote(self, server: int, leader: int) -> Iterator[tuple[Offer, bool]]:
+        """Yield a repeated or hopeless vote request. It is quiet unless its candidate is selected."""
+        moment, election = self.state.moment, self._election
+        if election is None or server not in (*election.answers, *election.unasked):
+            return
+        offer = moves.vote_offer(moment, election.candidate, server)
+        if server not in moves.unasked_voters(moment, election):
+            offer = attrs.evolve(offer, label=f"Ask {moment.naming.name(server)} again")
+        is_selected = election.candidate == self._selected
+        if is_selected or not (leader or server in self._leaders):
+            yield offer, not is_selected
 
     def _has_no_slot(self, leader: int, server: int) -> bool:
         """Return whether a copy brings something for which the row has no free slot."""
@@ -211,6 +248,8 @@ class CardMoves:
         moment = self.state.moment
         if isinstance(move, BoardCommand):
             return move.value.format(server=moment.naming.name(server))
+        if isinstance(move, MishapChoice):
+            return f"{LOSE_OR_HOLD}: {self.title(server, move.move)}"
         return move.title if isinstance(move, PositionEdit) else moves.move_words(move, moment)
 
 

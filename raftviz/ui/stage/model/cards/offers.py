@@ -14,18 +14,21 @@ class BoardCommand(Enum):
     """What a button does that has no fixed action."""
 
     MENU = "All moves of {server}…"
-    MISHAPS = "Lose or hold a message…"
     SKIP = "Skip to the end of this move"
     WRITE = "Let a client write to {server}"
     ADD_SERVER = "Add a server"
     CHANGE_MEMBERS = "Change members…"
 
 
-Offered = acts.Action | BoardCommand | PositionEdit
+class MishapChoice(msgspec.Struct, frozen=True, gc=False):
+    """Opens the list of what can go wrong in a move."""
 
-Spot = Literal[
-    "button", "waiting", "note", "server", "write", "slot", "add", "members", "mishaps", "skip"
-]
+    move: acts.Action
+
+
+Offered = acts.Action | MishapChoice | BoardCommand | PositionEdit
+
+Spot = Literal["button", "waiting", "note", "server", "write", "slot", "add", "members", "skip"]
 
 PLUS = ("+",)
 """The words at the place of a new entry."""
@@ -45,6 +48,7 @@ class CardOffer(msgspec.Struct, frozen=True, gc=False):
     """Whether the offer is visible only while the user points at its card."""
     beside: str = ""
     """The label of a waiting message, for which this offer leaves room."""
+    mishaps: MishapChoice | None = None
 
 
 class VisibleCards(msgspec.Struct, frozen=True, gc=False):
@@ -53,3 +57,4 @@ class VisibleCards(msgspec.Struct, frozen=True, gc=False):
     servers: Sequence[int]
     indexes: Sequence[int]
     has_buttons: bool
+    has_mishaps: bool = False
