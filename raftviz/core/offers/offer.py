@@ -66,7 +66,7 @@ def offer_of(
     ``obstacle`` is a reason against it that neither the place nor the action itself knows.
     """
     obstacle = (
-        moment.permissions.obstacle(action.word)
+        moment.permissions.obstacle(*action.needed_permissions)
         or obstacle
         or action.why_not(moment.state, moment.naming)
     )

@@ -9,13 +9,17 @@ from raftviz.core.sim.world import World
 
 
 def refusal_of(session: Session, act: acts.Action, after: tuple[acts.Action, ...] = ()) -> str:
-    """Return why an action would have no effect ``after`` those that prepare it, or an empty text.
+    """Return why an action is forbidden or has no effect ``after`` those that prepare it, or an empty text.
 
     The action is tried on a branch that no history keeps. A recording or a real cluster refuses it in ``dispatch``.
     """
     moment = session.moment
     if moment.history.is_recording:
         return ""
+    permissions = moment.permissions
+    needed = (word for action in (*after, act) for word in action.needed_permissions)
+    if permissions.is_strict and not permissions.forbidden.isdisjoint(needed):
+        return permissions.why_forbidden
     world = World.aside(moment)
     if session.waits_for_move(act):
         world.finish_move()

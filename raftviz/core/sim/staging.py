@@ -13,8 +13,10 @@ class Permissions:
     refusal: str = ""
     """Why the place permits no action at all, or an empty text."""
     forbidden: frozenset[str] = frozenset()
-    """The first words of the actions that the place never permits."""
+    """What the place never permits, in the words of ``Action.needed_permissions``."""
     why_forbidden: str = ""
+    is_strict: bool = False
+    """Whether even a typed action must not be forbidden, and the position cannot be edited."""
 
     def obstacle(self, *words: str) -> str:
         """Return why the actions with these first words are not all permitted, or an empty text."""

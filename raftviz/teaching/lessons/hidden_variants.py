@@ -90,8 +90,11 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
     """Return the bugs that the window must not name yet. ``steps`` are the steps that the student has begun.
 
     A bug is no longer hidden if the student has seen a link to its description, or the corrected
-    code. The answer to a question can also show this code, or describe the repair.
+    code. The answer to a question can also show this code, or describe the repair. A challenge that
+    states its wrong rule hides nothing.
     """
+    if lesson.wrong_rule and not lesson.candidates:
+        return frozenset()
     end = _end_of_visible_text(lesson, steps)
     fixes = [
         block.line

@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.blocks import (
     Hint,
     LessonAction,
     PlayedAction,
+    Prose,
     SliderBlock,
     SliderTask,
     Task,
@@ -221,6 +222,19 @@ class Lesson:
     def is_challenge(self) -> bool:
         """Whether this is a challenge instead of a normal lesson."""
         return self.rules is not None
+
+    @property
+    def counts_moves(self) -> bool:
+        """Whether this is a challenge with a list of ``moves``."""
+        return self.rules is not None and self.rules.counts_moves
+
+    @property
+    def wrong_rule(self) -> Prose | None:
+        """If a challenge counts moves, the first quotation before its task."""
+        step = self.steps[0]
+        blocks = (step.blocks[at] for at in step.passages[0]) if self.counts_moves else ()
+        texts = (block for block in blocks if isinstance(block, Prose))
+        return next((block for block in texts if block.text.lstrip().startswith(">")), None)
 
     @property
     def is_test(self) -> bool:

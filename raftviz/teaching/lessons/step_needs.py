@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from raftviz.core.reference.panel_titles import panel_id
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.action import MISHAP, READ
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import Block, Prose, Solution, Task, ViewDirective
 from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
@@ -38,6 +39,14 @@ _TOOLS: dict[str, tuple[str, tuple[type[acts.Action], ...]]] = {
 
 _USUAL_TOOLS = ("partition", "heal", "type-request", "load")
 
+_MOVE_TOOLS = {
+    "partition": acts.Partition.word,
+    "heal": acts.Heal.word,
+    "read-from": READ,
+    "change-members": acts.ChangeMembers.word,
+}
+"""The tools for the moves that have no button on a card, and the permissions that they need."""
+
 _BUG = re.compile(r"\bbugs?\b|\(variant:", re.IGNORECASE)
 
 
@@ -53,6 +62,8 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
     if _student_chooses(lesson):
         allows = (lesson.rules or model.ChallengeRules()).allows
         usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_][1])}
+        if lesson.counts_moves:
+            usual = {id_ for id_, word in _MOVE_TOOLS.items() if allows(word)}
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
     solution = [
         statement.statement for block in step.all(Solution) for statement in block.statements
@@ -76,6 +87,8 @@ def _tools_for(act: object) -> list[str]:
 
 def needs_mishaps(lesson: model.Lesson, step: model.LessonStep) -> bool:
     """Return whether the moves of the whiteboard have the arrow that loses or holds a message."""
+    if lesson.rules and not lesson.rules.allows(MISHAP):
+        return False
     solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
     done = (statement.act for statement in solution if isinstance(statement, ActionStatement))
     is_used = any(isinstance(act, acts.ExchangeMove) and act.reach.mishap for act in done)

@@ -10,11 +10,19 @@ from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 
+def _is_challenge_open(context: AppContext) -> bool:
+    """Return whether the student looks for moves that the story of a wrong rule would show."""
+    run = context.get(LessonController).run
+    if run is None or run.is_slide or context.get(HomeController).is_shown:
+        return False
+    return run.lesson.counts_moves and not run.is_finished
+
+
 def is_question_open(context: AppContext) -> bool:
     """Return whether the student works on something that the text of a result could answer."""
     lessons, session = context.get(LessonController), context.session.session
     run = lessons.run
-    if lessons.hides_solutions:
+    if lessons.hides_solutions or _is_challenge_open(context):
         return True
     if not session.spoilers.secrecy.hides_conclusions:
         return False
@@ -33,6 +41,8 @@ def why_verdict_waits(context: AppContext, changes: tuple[str, ...]) -> str:
     moment = context.session.session.moment
     if moment.hides_bug or moment.history.is_bug_hunt:
         return "Find the hidden bug first. A verdict could reveal it."
+    if _is_challenge_open(context):
+        return "Solve or close the challenge first. A verdict could reveal its solution."
     if is_question_open(context):
         return "Answer the question first. A verdict could reveal the answer."
     unsolved = context.get(HomeworkController).unsolved_lessons() if changes else []

@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.blocks import (
     Task,
 )
 from raftviz.teaching.lessons.hidden_variants import enabled_variant
+from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 
@@ -230,9 +231,12 @@ def _check_step(
         for failure in run.blocks.failures:
             yield LessonFault(failure.line, f"the solution failed: {failure.sentence}")
             return
-    rules, left = run.lesson.rules, run.current
+    rules, left, result = run.lesson.rules, run.current, run.observer.challenge_result
     if rules is not None and (hindrance := run.observer.count_actions().obstacle(rules)):
         yield LessonFault(step.line, f"the solution breaks the rules of the challenge: {hindrance}")
+    elif result and run.lesson.counts_moves and result.acts < best_known(run.lesson):
+        message = f"the solution reaches the goal in move {result.acts}; delete the later moves"
+        yield LessonFault(step.line, message)
     elif left.question is not None:
         message = f"{title} cannot be finished: the last question is not answered"
         yield LessonFault(left.question.line, message)

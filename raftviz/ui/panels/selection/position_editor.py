@@ -93,7 +93,9 @@ class PositionEditor(QWidget):
             shown = self.typed or (None if around.skipped else stated_position(position))
         except NoPositionError:
             shown = self.typed
-        self.editing.setVisible(shown is not None and self._controller.session.is_on_whiteboard)
+        session = self._controller.session
+        can_edit = session.is_on_whiteboard and not session.staging.permissions.is_strict
+        self.editing.setVisible(shown is not None and can_edit)
         self._follow_editing()
         if shown != self._shown:
             self._shown, self.mistake = shown, ""

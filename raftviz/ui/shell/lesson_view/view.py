@@ -118,7 +118,8 @@ class LessonView(QObject):
         if (panel := window.panels[PanelId.LESSON].view) is not None:
             panel.join((self.bar.course, self.bar.tools), window.play_bar.first_tool)
         is_known = step_needs.has_mentioned_bugs(lesson, run.number)
-        window.stage.set_bug_badge(shown=is_known or not is_bug_hunt(lesson, run.steps))
+        is_secret = not is_known and is_bug_hunt(lesson, run.steps)
+        window.stage.set_bug_badge(shown=not (is_secret or lesson.wrong_rule))
 
     def _omit_branch(self) -> None:
         if self.is_shown:

@@ -6,6 +6,7 @@ from PySide6.QtGui import QCursor
 
 from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.action import READ
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
@@ -100,6 +101,11 @@ def _toggle_requests(context: AppContext) -> None:
     context.session.dispatch(acts.SetRequests(0 if _has_regular_requests(context) else REQUESTS_US))
 
 
+@requires("This challenge does not allow reads.")
+def _may_read(context: AppContext) -> bool:
+    return READ not in context.session.acting_moment.permissions.forbidden
+
+
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "type-request", "Write…", "Cluster", ("Shift+N",),
@@ -121,7 +127,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "read-from", "Read from a server", "Cluster", (),
         "Let a client read the state machine, for example the number of sold seats. If no server is selected, choose one.",
-        lambda c: c.get(RequestController).choose_read(),
+        lambda c: c.get(RequestController).choose_read(), _may_read,
         says=naming_server("Read from {}", "Read from a server"), formerly=("Read from the selected server",),
         short="Read", acts=(acts.Request,),
     ),

@@ -258,8 +258,8 @@ class ActionCounter(QWidget):
     def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
         """Show how many actions the student has performed so far, and in the best solution."""
         of = f" of at most {rules.most}" if rules.most else ""
-        record = f" Your best solution: {counted(best, 'action')}." if best else ""
-        self.count.setText(f"Actions: {account.acts}{of}.{record}")
+        record = f" Your best solution: {counted(best, rules.unit)}." if best else ""
+        self.count.setText(f"{rules.unit.capitalize()}s: {account.acts}{of}.{record}")
         hindrance = account.obstacle(rules)
         self.hindrance.setText(hindrance)
         self.hindrance.setVisible(bool(hindrance))
@@ -271,7 +271,9 @@ class MetCard(StepCard):
     def __init__(self, run: LessonRun, best: int, lessons: LessonController) -> None:
         result = run.observer.challenge_result
         assert result is not None
-        actions = counted(result.acts, "action")
+        assert run.lesson.rules is not None
+        unit = run.lesson.rules.unit
+        actions = counted(result.acts, unit)
         if result.by_lesson:
             words = f"The lesson's solution reached the goal with {actions}. Now find your own solution."
         else:
@@ -279,7 +281,7 @@ class MetCard(StepCard):
             if best >= result.acts:
                 words += " This is your best solution."
             elif best:
-                words += f" Your best solution has {counted(best, 'action')}."
+                words += f" Your best solution has {counted(best, unit)}."
         super().__init__("Goal reached", asks=True)
         self.words = text_label(native_keys(words), scale=TASK_SCALE)
         again = push_button("Try again", lessons.steps.reset)

@@ -48,6 +48,7 @@ from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
+from raftviz.ui.teaching.lessons.move_cards import MovesCard, ScoreCard, WrongRuleCard
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
@@ -159,6 +160,8 @@ class StepWidgets:
         for at, block in enumerate(step.step.blocks):
             if (is_narration(block) or is_work(block)) and at not in folding.blocks:
                 continue
+            if block is run.lesson.wrong_rule:
+                continue
             if isinstance(block, PlayedAction):
                 card = self._card_for("Watch", widgets)
                 card.add_task(block, self._lessons, done=at not in folding.work)
@@ -173,7 +176,12 @@ class StepWidgets:
         return [*widgets, *lines] if step.study else [*lines, *widgets]
 
     def _lines(self, folding: Folding, run: LessonRun) -> Iterator[QWidget]:
-        earlier = [text for text in folding.folded if text not in folding.later]
+        blocks, rule = run.current.step.blocks, run.lesson.wrong_rule
+        earlier = [
+            text
+            for text in folding.folded
+            if text not in folding.later and any(blocks[at] is not rule for at in text.blocks)
+        ]
         for title, texts in (("Earlier", earlier), ("Later", [*folding.later])):
             if texts:
                 yield FoldedLines(title, texts, run, self._lessons)
@@ -195,6 +203,7 @@ class StepWidgets:
     def for_step(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step, with its hints and notices."""
         step, widgets = run.current, self._block_widgets(run)
+        self._add_move_cards(run, widgets)
         if not step.step.blocks:  # A slide keeps its question from the class until its stop.
             widgets += [
                 cards.StepCard("Later on this slide, the class votes", text_label(asked.question))
@@ -220,9 +229,22 @@ class StepWidgets:
         if not run.passages.opened:
             widgets += rule_after_tasks(run, self._lessons)
         widgets += proof_cards(run, self._lessons, self.theme)
-        if run.lesson.rules is not None and not run.is_finished:
+        if run.lesson.rules is not None and not (run.is_finished or run.lesson.counts_moves):
             widgets.append(cards.RulesCard(run.lesson.rules))
         return [*widgets, *self._footnotes(run)]
+
+    def _add_move_cards(self, run: LessonRun, widgets: list[QWidget]) -> None:
+        """Put the wrong rule at the top, and the moves with their count below the task."""
+        if not run.lesson.counts_moves:
+            return
+        added: list[QWidget] = [MovesCard(run, self._session)]
+        if run.is_finished and run.observer.challenge_result:
+            added.append(ScoreCard(run, self._lessons.progress.store))
+        tasks = (at for at, card in enumerate(widgets, 1) if isinstance(card, cards.TaskCard))
+        below = max(tasks, default=len(widgets))
+        widgets[below:below] = added
+        if rule := run.lesson.wrong_rule:
+            widgets.insert(0, WrongRuleCard(rule, self._lessons, self.theme))
 
     def _footnotes(self, run: LessonRun) -> Iterator[QWidget]:
         """Yield the limits of the sliders' model, and a link to each Python exercise of a finished step."""

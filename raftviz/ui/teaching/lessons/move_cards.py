@@ -1,0 +1,79 @@
+"""The cards of a challenge that counts moves: its wrong rule, the student's moves, and their count."""
+
+import re
+from html import escape
+
+from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.progress.work_recorder import has_seen_solution
+from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.teaching.lessons.running.move_list import move_sentences, score_words
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.qt.announcements import UNSPOKEN
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.teaching.lessons.cards import StepCard, explanation_label
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+_QUOTE_MARK = re.compile(r"^ *> ?", re.MULTILINE)
+_TITLED = re.compile(r"\*\*([^*]+):\*\*\s*(.*)", re.DOTALL)
+
+
+class WrongRuleCard(StepCard):
+    """Shows a quotation in a box. Bold first words with a colon become its title."""
+
+    def __init__(self, quotation: Prose, lessons: LessonController, theme: Theme) -> None:
+        title, text = "", _QUOTE_MARK.sub("", quotation.text)
+        if titled := _TITLED.fullmatch(text):
+            title, text = titled.groups()
+        super().__init__(title, explanation_label(text, lessons, theme, scale=READING_SCALE))
+        self.column.setSpacing(2)
+
+
+class MovesCard(StepCard):
+    """Lists the moves up to the displayed time."""
+
+    def __init__(self, run: LessonRun, session: SessionController) -> None:
+        super().__init__("")
+        self.setAccessibleName("Your moves")
+        self.remove_box()
+        self._run, self.lines = run, text_label(tone="muted")
+        self.lines.setProperty(UNSPOKEN, "true")  # The stage announces each move.
+        self.add(self.lines)
+        session.state_changed.connect(self.refresh)
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Follow the session."""
+        sentences = move_sentences(self._run.observer.count_actions(), self._run.session.moment)
+        rows = "".join(
+            f'<tr><td align="right">{number}&nbsp;&nbsp;</td><td>{escape(sentence)}</td></tr>'
+            for number, sentence in enumerate(sentences, 1)
+        )
+        set_html(self.lines, f'<table cellspacing="2">{rows}</table>')
+        self.lines.setVisible(bool(sentences))
+
+
+class ScoreCard(StepCard):
+    """Compares the number of moves that have reached the goal with the best known one."""
+
+    def __init__(self, run: LessonRun, store: ProgressStore) -> None:
+        super().__init__("")
+        self.setAccessibleName("Result")
+        self.remove_box()
+        self.column.setSpacing(2)
+        result = run.observer.challenge_result
+        assert result is not None
+        headline, counts = score_words(
+            result,
+            best_known(run.lesson),
+            store.standing(run.lesson.ids).best,
+            has_seen_solution=has_seen_solution(store, run.lesson),
+        )
+        tone = "" if result.by_lesson else "good"
+        self.add(
+            text_label(headline, scale=TASK_SCALE, bold=True, tone=tone),
+            text_label(counts, scale=READING_SCALE, tone=tone),
+        )

@@ -1,0 +1,121 @@
+"""Tests the challenges with a list of moves: their offers, their count and their sentences."""
+
+from collections.abc import Iterable, Iterator
+
+import pytest
+
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.offer import Offer, possible
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions.types import Action, Copy, Elect, ReachVoters, Request
+from raftviz.core.sim.links.reach import Mishap
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.running.challenge import ActionCount
+from raftviz.teaching.lessons.running.move_list import move_sentences, score_words
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.puzzles.move_count import count_moves, group_moves
+
+
+def challenge_text(moves: str = "[elect, request, copy]") -> str:
+    return f"""---
+title: Halves
+servers: 4
+seed: 1
+cluster: no_op=off machine=seats
+start: |
+  variant half_of_votes_wins
+  whiteboard on
+challenge: true
+moves: {moves}
+---
+# Halves
+
+> **The wrong rule:** Half of the votes are enough. [Raft's rule](rule:win)
+
+```{{until}} Elect two leaders in one term.
+violated(election_safety)
+```
+
+```{{solution}}
+elect S1
+reach S1 -> S2
+elect S3 with S4
+```
+"""
+
+
+def played(*actions: Action, moves: str = "[elect, request, copy, mishaps]") -> LessonRun:
+    run = LessonRun(read_lesson(challenge_text(moves), "halves"))
+    for action in actions:
+        run.session.dispatch(run.session.as_meant(action))
+        run.observe()
+    return run
+
+
+def sentences(run: LessonRun) -> list[str]:
+    return move_sentences(run.observer.count_actions(), run.session.moment)
+
+
+def offered_words(offers: Iterable[Offer]) -> Iterator[str]:
+    for offer in possible(offers):
+        if offer.is_group:
+            yield from offered_words(offer.choices)
+        else:
+            yield from offer.action.needed_permissions
+
+
+@pytest.mark.parametrize(
+    ("moves", "words"),
+    [
+        ("[elect, request, copy]", {"request", "copy"}),
+        ("[elect, read]", {"request", "read"}),
+        ("[elect, copy, mishaps]", {"copy", "mishap"}),
+        ("[elect, crash, restart]", {"crash"}),
+    ],
+)
+def test_a_leader_offers_only_the_listed_kinds(moves: str, words: set[str]) -> None:
+    moment = played(Elect(1, (2,)), moves=moves).session.moment
+    assert {*offered_words(offers_for(moment, PickedServer(1)))} == words
+
+
+@pytest.mark.parametrize(
+    ("moves", "message"),
+    [("[]", "at least one"), ("[wipe]", "unknown kind"), ("[copy]\nallow: [drop]", "no effect")],
+)
+def test_a_wrong_list_is_an_error(moves: str, message: str) -> None:
+    with pytest.raises(ScriptError, match=message):
+        read_lesson(challenge_text(moves), "halves")
+
+
+def test_asking_a_voter_again_is_a_move_except_in_a_puzzle() -> None:
+    actions = [Elect(1), Elect(3), ReachVoters(1, (2,)), ReachVoters(1, (2,))]
+    assert (group_moves(actions), count_moves(actions)) == ([[0, 2], [1], [3]], 2)
+
+
+def test_the_clicks_of_a_move_share_a_sentence() -> None:
+    booking = Request("book Ann", 1), Copy(1, (2,)), Copy(1, (3,))
+    run = played(Elect(1), ReachVoters(1, (2,)), *booking, Elect(4), ReachVoters(4, (2,)))
+    assert sentences(run) == [
+        "S1 wins term 1.",
+        "Ann books at S1.",
+        "S1 copies Ann's booking to S2 and S3.",
+        "S4 times out for term 1, and reaches S2.",
+    ]
+
+
+def test_a_win_belongs_to_the_move_that_brings_the_last_vote() -> None:
+    lost, again = sentences(played(Elect(1, (2,), Mishap.LOSE_RESPONSE), ReachVoters(1, (2,))))
+    assert lost.endswith("the response is lost.")
+    assert again.endswith("S1 wins term 1.")
+
+
+def test_a_resumed_challenge_has_the_same_moves() -> None:
+    run = played(Elect(1), ReachVoters(1, (2,)), Request("book Ann", 1))
+    assert sentences(resumed_run(run.lesson, place_of(run))) == sentences(run)
+
+
+def test_a_longer_route_has_no_star() -> None:
+    words = score_words(ActionCount(9), known=7, own_best=8)
+    assert words == ("Solved in 9 moves", "Best known: 7 · Your best: 8")

@@ -1,0 +1,80 @@
+"""Tests a student who plays a challenge that counts moves, and who tries to cheat."""
+
+from pathlib import Path
+
+import pytest
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.links.reach import Mishap
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.panels.rules.commands import open_rules
+from tests.teaching.lessons.test_move_challenges import challenge_text
+from tests.ui.teaching.lessons.test_challenges import type_action, words
+from tests.ui.user import Person, SharedWindow
+
+pytestmark = pytest.mark.slow
+
+WIN = acts.Elect(2), acts.ReachVoters(2, (3,)), acts.Elect(4), acts.ReachVoters(4, (1,))
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow, tmp_path: Path) -> Person:
+    person = shared_window.open(Session.of_settings(Settings(seed=4)))
+    (file := tmp_path / "halves.md").write_text(challenge_text(), encoding="utf-8")
+    assert person.window.lessons.open(str(file))
+    return person
+
+
+def play(person: Person, *moves: acts.Action) -> None:
+    for move in moves:
+        person.window.context.session.dispatch(move)
+        person.window.context.session.finish_move()
+    person.wait(0.1, frames=1)
+
+
+def stored_best(person: Person) -> int:
+    lessons = person.window.lessons
+    return lessons.progress.store.standing(lessons.run.lesson.ids).best
+
+
+def test_another_route_with_the_best_known_count_earns_the_star(person: Person) -> None:
+    play(person, *WIN)
+    for text in ("The wrong rule", "S4 wins term 1.", "★ Solved in 2 moves", "Best known: 2"):
+        assert text in words(person)
+    assert stored_best(person) == 2
+
+
+def test_the_list_follows_an_undo(person: Person) -> None:
+    play(person, *WIN[:3])
+    assert "S4 times out" in words(person)
+    person.press("Ctrl+Z")
+    assert "S4 times out" not in words(person)
+
+
+def test_a_shown_solution_earns_no_result(person: Person) -> None:
+    person.window.lessons.steps.show_me()
+    person.wait(30, frames=150)
+    assert "The solution has 2 moves" in words(person)
+    assert stored_best(person) == 0
+
+
+def test_no_other_kind_of_move_happens(person: Person) -> None:
+    play(person, *WIN[:2])
+    count = person.session.count
+    type_action(person, "wipe S3")
+    play(
+        person,
+        acts.Request("get", 2),
+        acts.Copy(2, (1,), mishap=Mishap.LOSE_RESPONSE),
+        acts.EnableVariant("vote_never_saved"),
+        acts.Whiteboard(is_on=False),
+    )
+    assert person.session.count == count
+    assert not person.window.context.actions["read-from"].isEnabled()
+
+
+@pytest.mark.parametrize("is_solved", [False, True])
+def test_the_story_of_the_rule_waits_for_the_win(person: Person, *, is_solved: bool) -> None:
+    play(person, *(WIN if is_solved else ()))
+    assert (open_rules(person.window.context).verdict is not None) == is_solved
