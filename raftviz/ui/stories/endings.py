@@ -57,9 +57,10 @@ class EndingsView(Overlay):
         if is_slide:
             tables = hall_tables(*tables)
         self.pictures = [EndingPicture(stage, tables, side, is_slide=is_slide) for side in (0, 1)]
+        symbols = "✗✗" if self.rafts.tone == "broken" else "✗✓"
         self._titles = titles = [
             text_label(f"{symbol}  {side.title}", scale=1.12, bold=True)
-            for symbol, side in zip("✗✓", endings, strict=True)
+            for symbol, side in zip(symbols, endings, strict=True)
         ]
         self._lines = lines = [text_label(side.text, tone=side.tone, scale=1.3) for side in endings]
         for label in (*titles, *lines):

@@ -165,6 +165,21 @@ class StoryPlayer(QObject):
         """What ``forward`` does now, or an empty text if it does nothing."""
         return self._shown.forward_text if self._shown else ""
 
+    @property
+    def has_turned(self) -> bool:
+        """Whether the story on the stage has reached its turning stop."""
+        return self._shown is not None and self._shown.has_turned
+
+    @property
+    def is_at_turn(self) -> bool:
+        """Whether the stage shows the turning stop."""
+        stops = self._shown
+        return bool(stops and stops.has_turned and stops.number == stops.story.run.turning_stop)
+
+    def go_on(self) -> None:
+        """Skip to the turning stop, play the moves after it, or skip to the last stop."""
+        self._move(StoryStops.go_on)
+
     def forward(self) -> bool:
         """Play to the next stop, or skip this playback. Return False if there is no such stop."""
         return self._move(StoryStops.forward)

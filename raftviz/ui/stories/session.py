@@ -27,7 +27,7 @@ from raftviz.system.wide_text import estimated_words
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.consequences.future import HARMS
 
-READ_ONLY = "the window shows the effects of an answer. Press Esc to return to your cluster"
+READ_ONLY = "the window shows another run. Press Esc to return to your cluster"
 
 _LEAD_S = 0.8
 """The pause before the first scene."""
@@ -71,6 +71,8 @@ class ContinuationSession(Session):
         self._start, self.texts = start, texts
         self.harms: tuple[Property, ...] = HARMS
         """The properties whose violations the stage shows. Lesser ones on the way would cover the story."""
+        self.turning_stop = 0
+        """The number of a stop at which playback waits for the user, or 0."""
         self.spoilers.of_lesson = lambda: secrecy
         self.spoilers.staged = lambda: WATCHED_STORY
         self._frames = [_Frame(at_s, start.count, start.time_us) for at_s in (0, _LEAD_S)]
@@ -175,6 +177,11 @@ class ContinuationSession(Session):
         self._go(0 if scene is None else self._begins_s[scene])
         self._stop_s = self._begins_s[-1 if scene is None else scene + 1]
 
+    def play_from(self, scene: int) -> None:
+        """Play this scene and the later ones."""
+        self._go(self._begins_s[scene])
+        self._stop_s, self.playback.playing = self._begins_s[-1], True
+
     def finish(self, scene: int) -> None:
         """Go to the end of a scene."""
         self.restore_cursor(self._ends[scene])
@@ -198,6 +205,8 @@ class ContinuationSession(Session):
             self._stop_s = self._begins_s[-1]
         if self._wall_s >= self._begins_s[-1]:
             self.rewind()
+        if self.turning_stop and self._wall_s < self._begins_s[self.turning_stop]:
+            self._stop_s = min(self._stop_s, self._begins_s[self.turning_stop])
         self._go(min(self._wall_s + min(wall_s, LONGEST_TICK_S), self._stop_s))
         if self._wall_s >= self._stop_s:
             self.finish(self._begins_s.index(self._stop_s) - 1)

@@ -24,11 +24,13 @@ class SideStory:
     opening: str
     outcome: str = ""
     endings: tuple[RunEnding, RunEnding] | None = None
-    """The ending of this run, and Raft's ending."""
+    """The ending of the wrong answer or rule, and Raft's ending."""
     skips_moves: bool = False
     """Whether the story begins with its conclusion. *Play* still shows the moves."""
     has_premise: bool = False
     """Whether the moves make sense only to a user who has read the opening."""
+    turning_texts: tuple[str, ...] = ()
+    """What differs at the run's ``turning_stop``, and why."""
 
     @property
     def moves(self) -> int:
@@ -59,7 +61,14 @@ class StoryStops:
             return chosen
         if 0 < chosen <= self.story.moves and run.is_in_scene(chosen - 1):
             return chosen
-        return self.last if run.is_over else run.scene + 1
+        waits = 0 < run.turning_stop == self.story.moves and chosen != self.last
+        return self.last if run.is_over and not waits else run.scene + 1
+
+    @property
+    def has_turned(self) -> bool:
+        """Whether the run has a turning stop, and has reached it."""
+        stop = self._run.turning_stop
+        return 0 < stop <= self.number and self._run.has_shown(stop - 1)
 
     @property
     def is_at_conclusion(self) -> bool:
@@ -106,6 +115,18 @@ class StoryStops:
             self.go_to(self.last)
         else:
             return False
+        return True
+
+    def go_on(self) -> bool:
+        """Skip to the turning stop, play the moves after it, or skip to the last stop. Return True."""
+        stop = self._run.turning_stop
+        if stop and not self.has_turned:
+            self.go_to(stop)
+        elif 0 < stop == self.number < self.story.moves:
+            self._chosen = self.first
+            self._run.play_from(stop)
+        else:
+            self.go_to(self.last)
         return True
 
     def back(self) -> bool:

@@ -13,8 +13,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Record
-from raftviz.core.sim.whiteboard import is_at_rest
+from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.world import World
 from raftviz.teaching.lessons.running.step_progress import ComparedRuns, StepProgress
 
@@ -42,22 +41,27 @@ def repeat_without_bug(session: Session, end: Cursor) -> ComparedRuns | None:
     for number in range(start + 1, end.count):
         event, time_us = branch[number].event, branch[number].time_us
         if isinstance(event, Acted) and not event.note:
-            state = session.history.state_at(branch, number)
-            if state.network.is_whiteboard and is_at_rest(state):
-                # Without the bug, the previous move can need more messages.
-                world.finish_move()
-                time_us = max(time_us, world.time_us)
-            world.run_until_before(time_us)
-            # Other events can happen at the same time as the action. In both runs, perform the
-            # action after the same number of these events.
-            before = _events_at(branch, number, time_us)
-            while _events_at(world.branch, len(world.branch), time_us) < before:
-                if world.next_us() > time_us:
-                    break
-                world.step()
+            run_as_far_as(world, Moment(session.history, branch, number, time_us))
             perform(world, without_message_id(event.act))
     world.run_until(max(world.time_us, int(end.time_us)))
     return ComparedRuns(end, world.branch)
+
+
+def run_as_far_as(world: World, original: Moment, delay_us: int = 0) -> None:
+    """Continue a repetition up to a moment of the original run, behind which it lags by ``delay_us``."""
+    time_us = original.time_us + delay_us
+    if rests(original):
+        # Without the bug, the previous move can need more messages.
+        world.finish_move()
+        time_us = max(time_us, world.time_us)
+    world.run_until_before(time_us)
+    # Other events can happen at the same time as an action. In both runs, perform the action after
+    # the same number of these events.
+    before = _events_at(original.branch, original.count, original.time_us)
+    while _events_at(world.branch, len(world.branch), time_us) < before:
+        if world.next_us() > time_us:
+            break
+        world.step()
 
 
 def _enables_bug(record: Record) -> bool:

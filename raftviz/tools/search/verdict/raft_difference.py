@@ -15,7 +15,7 @@ from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.raft.addresses import name
 from raftviz.raft.log import Command, Entry
-from raftviz.raft.server import Leader, Server
+from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.raft.state_machine import passenger_of
 
 
@@ -39,10 +39,11 @@ def raft_difference(before: State, changed: State, raft: Moment) -> RaftDifferen
                 return difference
     for address, client in raft.state.clients.items():
         if client.operation and not changed.clients.get(address, client).operation:
-            passenger = passenger_of(client.operation.command.text)
-            return RaftDifference(
-                f"{passenger} gets no ticket yet" if passenger else "the read gets no response yet"
-            )
+            command = client.operation.command.text
+            if passenger := passenger_of(command):
+                return RaftDifference(f"{passenger} gets no ticket yet")
+            is_read = raft.history.settings.options.blank.is_read(command)
+            return RaftDifference(f"the {'read' if is_read else 'client'} gets no response yet")
     return None
 
 
@@ -51,6 +52,7 @@ class _ServerComparison:
 
     def __init__(self, server: int, before: State, changed: State, in_raft: Moment) -> None:
         self.name, raft = name(server), in_raft.state
+        self._raft_hosts = raft.hosts
         self._safe_cluster = known_cluster(in_raft, server)
         self.old, self.own, self.raft = (
             state.hosts[server].server for state in (before, changed, raft)
@@ -115,6 +117,12 @@ class _ServerComparison:
             won = f"{self.name} won term {self.own.current_term}, although only {share} had voted for it in this term."
             yield self._in_raft("does not win", won if share else "")
 
+    @property
+    def _follows_false_winner(self) -> bool:
+        """Whether this server's leader is still a candidate in Raft's run. This explains its extra entries."""
+        leader = self._raft_hosts.get(self.own.leader_id)
+        return leader is not None and isinstance(leader.server.role, Candidate)
+
     def log(self) -> Iterator[RaftDifference]:
         first = max(self.own.log.snapshot_index, self.raft.log.snapshot_index) + 1
         old, own, raft = (_entries(server, first) for server in (self.old, self.own, self.raft))
@@ -135,7 +143,7 @@ class _ServerComparison:
             yield self._in_raft("begins a joint consensus")
         elif missing:
             yield self._in_raft(f"stores {entry_names(missing)}")
-        elif extra:
+        elif extra and not self._follows_false_winner:
             yield self._in_raft(f"does not store {entry_names(extra)}")
 
     def commit(self) -> Iterator[RaftDifference]:

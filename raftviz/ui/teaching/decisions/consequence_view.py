@@ -44,7 +44,7 @@ class ConsequenceView(QWidget):
         if review.endings is not None:
             self._go_on()
         elif review.has_begun:
-            review.show(at_end=True)
+            review.go_on()
         else:
             review.play()
 
@@ -55,13 +55,19 @@ class ConsequenceView(QWidget):
             text = "Searching for the consequence …"
         elif review.endings is not None:
             text, description = self._go_on_text, review.endings.accessibleDescription()
+        elif review.is_at_turn:
+            is_last = found.run.turning_stop == found.moves
+            text = "Show both endings" if is_last else "Play the rest"
+            description = " ".join(found.turning_texts)
+        elif review.has_begun and found.run.turning_stop and not review.has_turned:
+            text = "Skip to the first difference"
         elif review.has_begun:
             text = "Skip to both endings"
         self.main.setText(text)
         self.main.setAccessibleName(text)
         self.main.setAccessibleDescription(description)
         self.main.setEnabled(found is not None)
-        is_playing = review.has_begun and review.endings is None
+        is_playing = review.has_begun and review.endings is None and not review.is_at_turn
         set_style_property(self.main, "primary", not is_playing)
         for widget in self._conclusion:
             widget.setHidden(review.endings is None)

@@ -186,6 +186,7 @@ class LessonController(QObject):
     def go_back(self) -> None:
         """Go to the previous step, or from the closing screen to the finished last step."""
         if self.run is not None and self.is_closing:
+            self.side_trips.close()
             self._leave_closing()
             self.run.blocks.repeat_view_directive()
             self.active.update()

@@ -1,4 +1,4 @@
-"""Shows what a wrong answer causes, while the lesson itself waits with Raft's answer."""
+"""Shows what a wrong answer causes, or what Raft does with winning moves, while the lesson waits."""
 
 from typing import TYPE_CHECKING
 
@@ -10,6 +10,7 @@ from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.step_progress import Answer
+    from raftviz.teaching.lessons.running.wins import ChangedRuleWin
     from raftviz.ui.stories.player import StoryPlayer
 
 # Imports inside functions make the window open faster.
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 
 
 class SideTrips(QObject):
-    """Keeps the review of one wrong answer, while it is offered and while the stage shows it."""
+    """Keeps the review of one wrong answer or win, while it is offered and while the stage shows it."""
 
     changed = Signal()
     """Emitted when a review is offered, begins or ends."""
@@ -88,7 +89,23 @@ class SideTrips(QObject):
         self._begin(review, answer, variant)
         self._context.session.play()
 
-    def _begin(self, review: "StoryPlayer", answer: "Answer", belief: str) -> None:
+    @property
+    def against_raft(self) -> "StoryPlayer | None":
+        """The review, if it repeats a win with Raft's rules."""
+        return self.review if self._answer is None else None
+
+    def play_against_raft(self, win: "ChangedRuleWin") -> None:
+        """Play the moves of a win with Raft's rules."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.lessons.raft_story import story_against_raft
+
+        self.close()
+        review = StoryPlayer(self._context, self)
+        review.load(story_against_raft(self._context.session.own_session, win))
+        review.play()
+        self._begin(review, None, "")
+
+    def _begin(self, review: "StoryPlayer", answer: "Answer | None", belief: str) -> None:
         self.review, self._answer, self._belief = review, answer, belief
         self.is_away = review.is_on_stage
         review.changed.connect(self._follow)

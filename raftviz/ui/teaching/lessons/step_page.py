@@ -78,8 +78,7 @@ class StepPage(StepArea):
             self._show_slide(run, text)
             return
         at = self.verticalScrollBar().value()
-        create = self.widgets.for_closing if self._lessons.is_closing else self.widgets.for_step
-        widgets = create(run)
+        widgets = self.widgets.for_page(run)
         focus, page = self.window().focusWidget(), self._fill_page(widgets)
         before, folding = self._folding, run.folding
         self._folding = folding

@@ -52,6 +52,7 @@ from raftviz.ui.teaching.lessons.move_cards import MovesCard, ScoreCard, WrongRu
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
+from raftviz.ui.teaching.lessons.raft_cards import AgainstRaftCard, raft_offers
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 
@@ -200,6 +201,15 @@ class StepWidgets:
             widgets.append(card)
         return card
 
+    def for_page(self, run: LessonRun) -> list[QWidget]:
+        """Return the widgets of the story against Raft, of the closing screen, or of the current step."""
+        if player := self._lessons.side_trips.against_raft:
+            self.hint = None
+            return [AgainstRaftCard(player, self._lessons)]
+        if self._lessons.is_closing:
+            return [*self.for_closing(run), *raft_offers(run, self._lessons)]
+        return self.for_step(run)
+
     def for_step(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step, with its hints and notices."""
         step, widgets = run.current, self._block_widgets(run)
@@ -227,6 +237,7 @@ class StepWidgets:
         if self._lessons.side_trips.is_away or run.reveals.approached:
             return widgets
         if not run.passages.opened:
+            widgets += raft_offers(run, self._lessons)
             widgets += rule_after_tasks(run, self._lessons)
         widgets += proof_cards(run, self._lessons, self.theme)
         if run.lesson.rules is not None and not (run.is_finished or run.lesson.counts_moves):

@@ -1,0 +1,69 @@
+"""Decide after which wins a lesson offers to repeat the moves with Raft's rules.
+
+Only the words of a question say what it is about. So each later question counts as one that the repetition
+would answer, and the offer waits until the student has seen all of their answers.
+"""
+
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.session.moves import end_of_move
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.blocks import Bugfix, MeasurementTask
+from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import shared_events
+
+
+@attrs.frozen
+class ChangedRuleWin:
+    """The ``end`` of the winning move in the step ``number``. The student began after ``prepared`` events."""
+
+    number: int
+    prepared: int
+    end: Moment
+
+
+def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
+    """Return the last win of a finished step under a changed rule, unless repeating it gives something away."""
+    step = run.steps[number]
+    if not step.is_done or step.is_skipped or _has_open_question(run, number):
+        return None
+    return None if _keeps_secret(run) else next(_wins(run, number), None)
+
+
+def _wins(run: LessonRun, number: int) -> Iterator[ChangedRuleWin]:
+    step, history = run.steps[number], run.session.history
+    for at, won in reversed(step.done_tasks.items()):
+        branch, network = won.branch, history.network_at(won.branch, won.count)
+        if network.all_variants and not isinstance(step.block_at(at), MeasurementTask):
+            count = end_of_move(branch, won.count) if network.is_whiteboard else won.count
+            end = Moment(history, branch, count, branch.time_at(count))
+            yield ChangedRuleWin(number, shared_events(step.student_start, branch), end)
+
+
+def _has_open_question(run: LessonRun, first: int) -> bool:
+    seen = {number: step for number, step in run.steps.items() if not step.is_skipped}
+    return any(
+        number not in seen or not seen[number].is_revealed(at)
+        for number, step in enumerate(run.lesson.steps[first:], first)
+        for at, block in enumerate(step.blocks)
+        if isinstance(block, Question)
+    )
+
+
+def _keeps_secret(run: LessonRun) -> bool:
+    """Return whether the lesson draws its bug, reveals an enabled bug later, or has not introduced terms.
+
+    The window also hides the name of a bug that an author only describes in words. Such a bug is no secret.
+    """
+    lesson = run.lesson
+    if lesson.candidates or run.secrecy.hides_terms:
+        return True
+    has_later_fix = any(step.all(Bugfix) for step in lesson.steps[max(run.steps) + 1 :])
+    return run.session.history.is_bug_hunt and any(
+        has_later_fix or ("link", f"variant:{variant}") in lesson.links
+        for variant in hidden_variants(lesson, run.steps)
+    )

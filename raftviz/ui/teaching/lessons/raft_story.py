@@ -1,0 +1,107 @@
+"""Prepares the story in which a student's winning moves meet Raft's rules. This module needs no Qt."""
+
+from collections.abc import Iterator
+
+from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.visible_harm import ticket_words, visible_harm
+from raftviz.core.properties.properties import LEADER_COMPLETENESS
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.raft.sentences import capitalized
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.running.against_raft import (
+    RaftRepetition,
+    RepeatedMove,
+    repeat_with_raft,
+    rule_behind,
+)
+from raftviz.teaching.lessons.running.wins import ChangedRuleWin
+from raftviz.ui.stories.ending_tables import harm_tables
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import RunEnding, SideStory
+
+
+def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
+    """Prepare Raft's run of the moves that have won in the session ``home``, which does not change."""
+    repetition = repeat_with_raft(win.end, win.prepared)
+    moves, turning_move = repetition.moves, repetition.turning_move
+    secrecy = Secrecy(details=home.spoilers.secrecy.details).with_results
+    stops = [_cursor(moves[0].before.raft), *(_cursor(move.after.raft) for move in moves)]
+    raft = ContinuationSession(repetition.checker, stops, [move.text for move in moves], secrecy)
+    raft.title = home.title
+    raft.turning_stop = moves.index(turning_move) + 1 if turning_move else 0
+    changed = ContinuationSession(home.checker, [_cursor(win.end)] * 2, (), secrecy)
+    opening = "The servers now follow Raft's rules, and the same moves are made."
+    if moves[0].before.changed.count < win.prepared:
+        opening += " We begin before your task, because the changed rule acted earlier."
+    return SideStory(
+        raft,
+        opening,
+        endings=_endings(changed, raft, repetition),
+        turning_texts=(*_turning_texts(turning_move),) if turning_move else (),
+    )
+
+
+def _cursor(moment: Moment) -> Cursor:
+    return Cursor(moment.branch, moment.count, moment.time_us)
+
+
+def _turning_texts(move: RepeatedMove) -> Iterator[str]:
+    yield move.text if move.obstacle else move.difference
+    if rule := rule_behind(move):
+        yield f"Raft's rule ({rule.section}): {rule.text}"
+
+
+def _endings(
+    changed: ContinuationSession, raft: ContinuationSession, repetition: RaftRepetition
+) -> tuple[RunEnding, RunEnding]:
+    raft.finish(-1)
+    for run in (changed, raft):
+        run.harms += (LEADER_COMPLETENESS,)
+    left, right = harm_tables(changed, raft)
+    harm, harm_in_raft = _harm(changed), _harm(raft)
+    sentences = [_possible_moves(repetition)]
+    if harm_in_raft:
+        sentences.append(harm_in_raft)
+    else:
+        sentences += [*_tickets(changed.moment, raft.moment), "No guarantee is violated."]
+    text, tone = (harm, "broken") if harm else ("The moves reach the goal.", "strong")
+    tone_in_raft = "broken" if harm_in_raft else "good"
+    return (
+        RunEnding("With the changed rule", left, text, tone),
+        RunEnding("With Raft's rule", right, " ".join(sentences), tone_in_raft),
+    )
+
+
+def _possible_moves(repetition: RaftRepetition) -> str:
+    if repetition.turning_move is None:
+        return "Both runs look the same."
+    impossible = sum(bool(move.obstacle) for move in repetition.moves)
+    if impossible:
+        return f"Raft makes {counted(impossible, 'move')} impossible."
+    return "All moves are possible, but the result differs."
+
+
+def _harm(run: ContinuationSession) -> str:
+    """Return what has gone wrong at the end of a run, or an empty text."""
+    violations = run.checker.violations_at(run.branch, run.count)
+    if harm := visible_harm(run.moment, violations):
+        return f"{capitalized(harm.clause)}."
+    if not violations:
+        return ""
+    violation = (run.violations or violations)[-1]
+    excuse = " The moves break an assumption of Raft." if violation.assumption else ""
+    return f"{violation.property.title} is violated.{excuse}"
+
+
+def _tickets(changed: Moment, raft: Moment) -> Iterator[str]:
+    """Yield a sentence for each passenger whose ticket has another fate in Raft's run."""
+    holders = {receipt.passenger for receipt in receipts_at(raft)}
+    tickets = {receipt.passenger: receipt for receipt in receipts_at(changed) if receipt.passenger}
+    for passenger, ticket in tickets.items():
+        if passenger not in holders:
+            yield f"{passenger} has no ticket."
+        elif ticket.is_broken:
+            yield f"{passenger} keeps {ticket_words(passenger)}."

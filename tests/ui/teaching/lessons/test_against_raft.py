@@ -1,0 +1,214 @@
+"""A student who has won under a changed rule plays the same moves against Raft's rules."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Elect
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.wins import ChangedRuleWin, win_to_repeat
+from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.stories.story import SideStory, StoryStops
+from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT, AgainstRaftCard
+from raftviz.ui.teaching.lessons.raft_story import story_against_raft
+from tests.teaching.lessons.sample_lessons import lesson_file, start_lesson
+from tests.ui.answering import give_answer
+from tests.ui.teaching.lessons.lesson_panel import click, panel, play, words
+from tests.ui.user import Person, SharedWindow
+
+HEAD = """---
+title: Two leaders
+servers: 4
+seed: 1
+start: |
+  variant half_of_votes_wins
+  whiteboard on
+---
+"""
+TASK = """
+# Half is enough
+
+```{until} Elect two leaders.
+leaders == 2
+```
+
+```{solution}
+elect S1 with S2
+elect S3 with S4
+```
+"""
+QUESTION = """
+# And in Raft?
+
+```{predict} Are two of four votes enough?
+- [ ] Yes
+- [x] No
+```
+"""
+HALF = "raft 1\ncluster 4 machine=seats\nwhiteboard on\nvariant-on half_of_votes_wins\n"
+
+
+def solved(body: str, head: str = HEAD) -> LessonRun:
+    run = start_lesson(body, head)
+    run.solve(run.current.step)
+    assert run.current.is_done
+    return run
+
+
+def story_of(scenario: str, *, is_prepared: bool = False) -> SideStory:
+    """Return the story of a whole run. If it ``is_prepared``, only its last move is the student's."""
+    home = Session.of_scenario(parse_scenario(scenario))
+    home.go_to_end()
+    prepared = next(home.branch.act_numbers(0, home.count)) if is_prepared else 0
+    return story_against_raft(home, ChangedRuleWin(0, prepared, home.moment))
+
+
+def stored_story(variant: str) -> SideStory:
+    return story_of(stored_verdict([variant]).story.scenario)
+
+
+def test_a_win_under_a_rule_that_only_words_describe_is_offered() -> None:
+    assert win_to_repeat(solved(TASK), 0)
+
+
+def test_an_open_task_has_no_offer() -> None:
+    assert win_to_repeat(start_lesson(TASK, HEAD), 0) is None
+
+
+def test_a_win_under_rafts_rules_has_no_offer() -> None:
+    head = HEAD.replace("  variant half_of_votes_wins\n", "")
+    assert win_to_repeat(solved(TASK.replace("leaders ==", "candidates =="), head), 0) is None
+
+
+@pytest.mark.parametrize(
+    "later", [QUESTION, "# The bug\n\nIt is [this one](variant:half_of_votes_wins).\n"]
+)
+def test_the_offer_waits_for_what_a_later_step_asks_or_reveals(later: str) -> None:
+    assert win_to_repeat(solved(TASK + "\n# A pause\n\nRead on.\n\n" + later), 0) is None
+
+
+def test_a_drawn_bug_has_no_offer() -> None:
+    head = HEAD.replace("variant half_of_votes_wins", "variant-on hidden")
+    head = head.replace("seed: 1", "seed: 1\nvariant: hidden half_of_votes_wins")
+    assert win_to_repeat(solved(TASK, head), 0) is None
+
+
+@pytest.mark.parametrize(
+    ("variant", "rule"),
+    [
+        ("half_of_votes_wins", "win"),
+        ("votes_counted_not_set", "count-votes"),
+        ("stale_response_accepted", "ignore-stale"),
+        ("stale_term_accepted", "refuse-old-leader"),
+        ("no_log_check", "up-to-date"),
+        ("unconditional_truncate", "store-entries"),
+        ("vote_not_persisted", "persist-first"),
+        ("vote_never_saved", "restart"),
+        ("ack_before_commit", "answer-committed"),
+        ("vote_reset_in_term", "voted-for"),
+        ("commit_any_term", "own-term-only"),
+        ("read_unconfirmed", "confirm-leader"),
+        ("change_without_own_entry", "own-entry-first"),
+    ],
+)
+def test_the_story_names_the_rule_that_prevents_the_harm(variant: str, rule: str) -> None:
+    story = stored_story(variant)
+    assert story.turning_texts[1].endswith(RULES[rule].text)
+    assert [ending.tone for ending in story.endings] == ["broken", "good"]
+
+
+def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
+    ending = stored_story("commit_any_term").endings[1].text
+    assert ending.startswith("All moves are possible, but the result differs. Ann has no ticket.")
+
+
+def test_an_impossible_move_is_told() -> None:
+    story = story_of(HALF + "elect S1 with S2\ncopy S1 -> S2\n")
+    assert "is now impossible: S1 is not a leader" in story.run.texts[-1]
+
+
+def test_the_story_begins_where_the_rule_acts_in_the_preparation() -> None:
+    story = story_of(HALF + "crash S4\nelect S1 with S2\ncrash S3\n", is_prepared=True)
+    assert story.run.texts == ["S1 times out, and asks S2. S2 votes for S1.", "S3 crashes."]
+
+
+def test_with_the_clock_a_written_rule_differs_between_two_actions() -> None:
+    story = story_of('raft 1\ncluster 5\nvariant-on "wins: votes >= 2"\ntimeout S1\nat 100ms\n')
+    assert story.turning_texts[0] == "At this moment, with Raft's rule, S1 does not win."
+    assert story.turning_texts[1].endswith(RULES["win"].text)
+
+
+def test_a_harm_that_raft_does_not_prevent_is_admitted() -> None:
+    moves = "elect S1 with S2 S3\ncrash S2\nwipe S2\nrestart S2\ncrash S3\nwipe S3\nrestart S3\n"
+    story = story_of(HALF + moves + "elect S4 with S2 S3\n")
+    assert "Election Safety is violated" in story.endings[1].text
+
+
+def test_playback_also_waits_at_a_difference_in_the_last_move() -> None:
+    stops = StoryStops(story := story_of(HALF + "elect S1 with S2\n"))
+    story.run.playback.playing = True
+    while story.run.tick(0.1):
+        pass
+    assert stops.has_turned
+    assert not stops.is_at_conclusion
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings(seed=4)))
+
+
+def win(person: Person, path: str) -> None:
+    assert person.window.lessons.open(path)
+    for move in (Elect(2, (3,)), Elect(4, (1,))):
+        person.window.context.session.dispatch(move)
+        play(person)
+
+
+def offer(person: Person) -> QAbstractButton | None:
+    buttons = panel(person).findChildren(QAbstractButton, AGAINST_RAFT)
+    return next((button for button in buttons if button.isVisible()), None)
+
+
+@pytest.mark.slow
+def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
+    person: Person, tmp_path: Path
+) -> None:
+    win(person, lesson_file(tmp_path, TASK, HEAD))
+    lessons, home = person.window.lessons, person.session
+    before = home.cursor, [*home.history.branches], lessons.run.state
+    click(offer(person))
+    assert "does not win" not in words(panel(person))
+    play(person)
+    assert "With Raft's rule, S2 does not win." in words(panel(person))
+    main = panel(person).findChild(AgainstRaftCard).view.main
+    assert main.text() == "Play the rest"
+    click(main)
+    play(person)
+    assert lessons.side_trips.review.endings.yours.text == "S2 and S4 lead the same term."
+    click(main)
+    assert person.session is home
+    assert (home.cursor, home.history.branches, lessons.run.state) == before
+    assert offer(person).text() == "Play my moves against Raft"
+
+
+@pytest.mark.slow
+def test_the_closing_screen_has_the_offer_that_a_question_has_delayed(
+    person: Person, tmp_path: Path
+) -> None:
+    win(person, lesson_file(tmp_path, TASK + QUESTION, HEAD))
+    lessons = person.window.lessons
+    assert offer(person) is None
+    lessons.go_forward()
+    give_answer(person.window, "No")
+    lessons.go_forward()
+    click(offer(person))
+    assert lessons.side_trips.is_away
+    person.press("Esc")
+    assert lessons.is_closing
+    assert offer(person)
