@@ -14,7 +14,7 @@ from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.outline import name_of, place_in_list
+from raftviz.teaching.lessons.parsing.outline import ListPlace, name_of, place_in_list
 from raftviz.teaching.lessons.source import (
     LessonNotFoundError,
     LessonSource,
@@ -114,10 +114,13 @@ def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
     return sorted([*found.values(), *twice], key=_place_of)
 
 
-def _place_of(file: LessonFile) -> tuple[int, bool, str]:
-    if file.lesson is None:
-        return place_in_list(10_000, file.path, is_challenge=False)
-    return place_in_list(file.lesson.order, file.path, is_challenge=file.lesson.is_challenge)
+def _place_of(file: LessonFile) -> ListPlace:
+    if (lesson := file.lesson) is None:
+        return place_in_list(10_000, file.path)
+    counts_moves = lesson.rules is not None and lesson.rules.counts_moves
+    return place_in_list(
+        lesson.order, file.path, is_challenge=lesson.is_challenge, counts_moves=counts_moves
+    )
 
 
 def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> LessonSource:

@@ -172,12 +172,11 @@ def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -
     )
 
 
-def test_the_lessons_have_the_same_order_as_their_files() -> None:
-    orders = [
-        lesson_file.lesson.order for lesson_file in SHIPPED if not lesson_file.lesson.is_challenge
-    ]
+def test_the_lessons_except_the_hunts_have_the_same_order_as_their_files() -> None:
+    lessons = [found.lesson for found in SHIPPED if not found.lesson.is_challenge]
+    orders = [lesson.order for lesson in lessons if lesson.part != "Find the bug"]
     assert orders == sorted(orders)
-    assert len(set(orders)) == len(orders)
+    assert len({lesson.order for lesson in lessons}) == len(lessons)
 
 
 def test_the_summary_of_each_lesson_matches_the_lesson() -> None:

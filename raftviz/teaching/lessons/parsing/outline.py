@@ -295,13 +295,21 @@ def name_of(path: Path) -> str:
     return re.sub(r"^\d+-", "", path.stem)
 
 
-BUG_HUNTS = "Find the bug"
-_OPTIONAL_PARTS = (BUG_HUNTS, "Think further")
+BUG_HUNTS, FURTHER_TOPICS = "Find the bug", "Think further"
+_OPTIONAL_PARTS = (BUG_HUNTS, FURTHER_TOPICS)
 
 
-def place_in_list(order: int, path: Path, *, is_challenge: bool) -> tuple[int, bool, str]:
-    """Return the key that sorts lessons. Challenges follow the lessons with the same ``order``."""
-    return order, is_challenge, path.name if is_challenge else name_of(path)
+ListPlace = tuple[int, bool, bool, str]
+
+
+def place_in_list(
+    order: int, path: Path, *, is_challenge: bool = False, counts_moves: bool = False
+) -> ListPlace:
+    """Return the key that sorts lessons.
+
+    Challenges follow the lessons with the same ``order``, and those that count moves come first.
+    """
+    return order, is_challenge, not counts_moves, path.name if is_challenge else name_of(path)
 
 
 @attrs.frozen
@@ -326,15 +334,19 @@ class LessonSummary:
         """The number of steps in the lesson."""
         return len(self.ids.steps)
 
+    @property
+    def place(self) -> ListPlace:
+        """The key that sorts lessons."""
+        return place_in_list(
+            self.order, self.path, is_challenge=self.is_challenge, counts_moves=self.counts_moves
+        )
+
 
 def shipped_summaries() -> list[LessonSummary]:
     """Return a summary of each lesson and challenge that comes with raftviz, sorted as on the home page."""
     files = ((path, path.stat()) for path in lesson_path().glob("[0-9]*.md"))
     summaries = (_read_summary(path, file.st_mtime_ns, file.st_size) for path, file in files)
-    return sorted(
-        summaries,
-        key=lambda found: place_in_list(found.order, found.path, is_challenge=found.is_challenge),
-    )
+    return sorted(summaries, key=lambda found: found.place)
 
 
 def lesson_numbers() -> dict[str, int]:

@@ -213,6 +213,10 @@ QPushButton[tile="true"]:hover { border-color: $accent; }
 QPushButton[tile="true"]:pressed { background: $accent_soft; }
 QPushButton[tile="true"]:disabled { background: transparent; }
 QPushButton[row="true"]:!focus:!hover { border-color: transparent; }
+QPushButton[next="true"] { background: $accent_soft; }
+QPushButton[row="true"] > QPushButton[link="true"][accent="true"] { padding: 0; font-weight: 400; }
+QPushButton#main[compact="true"] { padding: 6px 12px; }
+QLabel#divider { border-top: 1px solid $edge; margin: 0 6px; padding: 7px 0 3px 0; }
 QProgressBar#series { background: $edge; border: none; border-radius: 3px; margin: 6px 8px 6px 0;
     min-height: 6px; max-height: 6px; }
 QProgressBar#series::chunk { background: $accent; border-radius: 3px; }

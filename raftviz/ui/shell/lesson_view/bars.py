@@ -11,7 +11,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 
 
 class LessonBar(QFrame):
-    """The way to the home page, the title of the lesson, and the way to all tools."""
+    """The way back, the title of the lesson, and the way to all tools."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()

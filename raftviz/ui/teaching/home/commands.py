@@ -18,7 +18,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "welcome", "Course", "Help", ("Ctrl+Shift+H",),
-        "Show the chapters of the course on the home page.",
+        "Show all lessons and challenges with your results.",
         lambda c: c.get(HomeController).show_at(LEARN), formerly=("Welcome", "Welcome page"),
     ),
     WindowCommand(

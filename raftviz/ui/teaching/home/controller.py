@@ -125,7 +125,7 @@ class HomeController(QObject):
         self.show_sheet(id_)
 
     def show_course(self) -> None:
-        """Show the open lesson. If no lesson is open, show the chapters."""
+        """Show the open lesson. If no lesson is open, show the course."""
         if self._lessons.run is None:
             self.show_at(LEARN)
         else:
@@ -143,7 +143,7 @@ class HomeController(QObject):
         self._context.update_actions()
 
     def show_sheet(self, id_: str) -> None:
-        """Show a chapter, an entrance, practice, or the overview if ``id_`` is empty."""
+        """Show a list of lessons, an entrance, practice, or the overview if ``id_`` is empty."""
         page = self.page
         assert page is not None
         left = page.sheet.id

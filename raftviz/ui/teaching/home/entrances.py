@@ -19,7 +19,7 @@ LEARN, EXPLORE, TESTS, OWN_LESSONS, PRACTICE = (
     "practice",
 )
 TEACH, CLASSES, MORE = "teach", "classes", "more"
-"""The ids of pages that show more than commands. The id of a chapter's page is its title."""
+"""The ids of pages that show more than commands. The id of an optional chapter's page is its title."""
 
 ENTRANCES = {
     EXPLORE: Entrance(

@@ -1,7 +1,8 @@
-"""The sheets that list lessons: the course, a chapter, the tests, and the user's own lessons."""
+"""The sheets that list lessons: the course, an optional chapter, the tests, and the user's own lessons."""
 
+import time
+from collections.abc import Callable
 from functools import partial
-from itertools import chain
 from pathlib import Path
 
 from PySide6.QtCore import Qt
@@ -13,12 +14,21 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.catalog import all_lessons, find_lesson, own_file, read_file
 from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, FURTHER_TOPICS
+from raftviz.teaching.lessons.progress.course import (
+    Course,
+    CourseItem,
+    course_item,
+    final_test_item,
+)
+from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.teaching.lessons.source import weekly_bug_source
+from raftviz.teaching.practice.schedule import Mastery, standings
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
-from raftviz.ui.teaching.home.course import TOPICS, Course, CourseItem, course_item, final_test_item
+from raftviz.ui.teaching.home.course_sheet import CourseSheet, chapter_card, course_row
 from raftviz.ui.teaching.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TESTS
 from raftviz.ui.teaching.home.job_sheets import command_tile
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, text_button
@@ -29,6 +39,27 @@ from raftviz.ui.teaching.lessons.students import Students
 
 _COURSE = LEARN, "Learn Raft"
 
+_TOPICS = {BUG_HUNTS: "Typical mistakes in code", FURTHER_TOPICS: "Histories, leases, luck"}
+"""The optional chapters, which have their own sheets."""
+
+NEEDED_LESSONS = {
+    "two-leaders": 11,
+    "a-lost-command": 11,
+    "no-new-leader": 9,
+    "a-wrong-balance": 13,
+    "off-by-one": 9,
+    "election-timer": 9,
+    "sent-and-stored": 8,
+    "late-copies": 8,
+    "unchecked-entries": 8,
+    "old-entries": 8,
+    "unwritten-entries": 11,
+    "told-too-early": 8,
+    "four-servers": 7,
+    "different-commands": 10,
+}
+"""For each hunt, the number of the last lesson that teaches a rule which the hunt needs."""
+
 
 class LessonSheets:
     """Creates the sheets with the progress of the current student."""
@@ -38,52 +69,72 @@ class LessonSheets:
         self._progress = context.get(LessonController).progress
 
     def sheet(self, id_: str) -> HomeSheet:
-        """Return the sheet with this id."""
-        create = {LEARN: self._course, TESTS: self._tests, OWN_LESSONS: self._own}.get(id_)
-        sheet = create() if create else self._chapter(id_)
+        """Return the sheet with this id. The title of a chapter of the course leads to the course."""
+        create = {TESTS: self._tests, OWN_LESSONS: self._own}.get(id_)
+        if create is None and id_ not in _TOPICS:
+            return self._course()
+        sheet = create() if create else self._optional(id_)
         sheet.column.addStretch(1)
         return sheet
 
     def _course(self) -> HomeSheet:
-        course = Course(self._progress.store)
-        sheet = HomeSheet(*_COURSE, _progress_text(course.lessons), self._wanted)
-        chapters, optional = list[Tile](), list[Tile]()
-        for title, items in course.chapters.items():
-            numbered = [item for item in items if item in course.lessons]
-            topics, progress = TOPICS.get(title, ""), _progress_text(numbered or items)
-            tile = self._entrance(title, title, topics)
-            tile.setAccessibleDescription(f"{topics}. {progress}.")
-            tile.setToolTip(progress)
-            (chapters if numbered else optional).append(
-                tile.arrange(ProgressDots(numbered or items))
+        store, preferences = self._progress.store, self._context.preferences
+        course = Course(store, preferences.lesson_folders)
+        chapters, following = course.chapters, course.next_step(preferences.last_opened)
+        cards = [
+            chapter_card(
+                title,
+                [self._row(item, following) for item in items if not item.is_challenge],
+                [self._row(item, following) for item in items if item.is_challenge],
             )
-        sheet.add_section("The course", chapters, narrowest=210, most=4)
-        others = (
-            self._entrance(PRACTICE, "Practice", "Five minutes in which you are the server"),
-            self._entrance(TESTS, "Test yourself", "Final test, bug of the week"),
+            for title, items in chapters.items()
+            if title not in _TOPICS
+        ]
+        due = sum(rule.mastery is Mastery.DUE for rule in standings(store, time.time()).values())
+        practice = f"{counted(due, 'rule')} to repeat" if due else "Rounds and puzzles"
+        hunts = (
+            f"{counted(len(NEEDED_LESSONS), 'hunt')}, from lesson {min(NEEDED_LESSONS.values())} on"
         )
-        tiles = [tile.arrange() for tile in others]
-        sheet.add_section("Use what you have learned", tiles, narrowest=210, most=4)
-        sheet.add_section("Optional", optional, narrowest=210, most=4)
+        further = _TOPICS[FURTHER_TOPICS]
+        entrances = (
+            (PRACTICE, "Practice", practice),
+            (BUG_HUNTS, BUG_HUNTS, _progress_text(chapters[BUG_HUNTS]) or hunts),
+            (FURTHER_TOPICS, FURTHER_TOPICS, _progress_text(chapters[FURTHER_TOPICS]) or further),
+            (TESTS, "Test yourself", "Final test, bug of the week"),
+        )
+        tiles = [
+            Tile(id_, title, about, partial(self._wanted.sheet.emit, id_)).arrange()
+            for id_, title, about in entrances
+        ]
+        sheet = CourseSheet(*_COURSE, self._wanted, following)
+        sheet.add_section("", cards, narrowest=210, most=4)
+        sheet.column.setStretch(sheet.column.count() - 1, 1)
+        sheet.add_section("", tiles, narrowest=210, most=4)
         return sheet
 
-    def _entrance(self, id_: str, title: str, about: str) -> Tile:
-        return Tile(id_, title, about, partial(self._wanted.sheet.emit, id_))
+    def _row(self, item: CourseItem, following: CourseItem | None) -> Tile:
+        """Return the row of a lesson. Only a solved challenge needs more than the outline of its file."""
+        replay, has_star = None, False
+        if item.progress.best:
+            lesson = _read(item)
+            replay = self._replay_button(lesson, item.result)
+            has_star = item.counts_moves and item.progress.best <= best_known(lesson)
+        row = course_row(item, self._wanted, replay, is_next=item == following, has_star=has_star)
+        self._offer_reset(row, item, partial(_read, item))
+        return row
 
-    def _chapter(self, title: str) -> HomeSheet:
-        sheet = HomeSheet(title, title, TOPICS.get(title, ""), self._wanted, _COURSE)
-        course = Course(self._progress.store)
-        sections: dict[str, list[Tile]] = {}
-        unfinished = []
+    def _optional(self, title: str) -> HomeSheet:
+        sheet = HomeSheet(title, title, _TOPICS[title], self._wanted, _COURSE)
+        course, tiles = Course(self._progress.store), []
         for item in course.chapters[title]:
-            tile = self._tile(read_file(find_lesson(item.name)), item)
-            heading = "Optional challenges" if item in course.challenges else ""
-            sections.setdefault(heading, []).append(tile)
+            tiles.append(tile := self._tile(_read(item)))
+            if number := NEEDED_LESSONS.get(item.name):
+                needs = f"Needs lesson {course.lessons[number - 1].numbered_title}"
+                tile.about.setText(needs)
+                tile.setAccessibleDescription(f"{needs}. {item.state}")
             if not item.is_finished:
-                unfinished.append(tile)
-        for heading, tiles in sections.items():
-            sheet.add_section(heading, tiles)
-        sheet.main_button = next(chain(unfinished, *sections.values()))
+                sheet.main_button = sheet.main_button or tile
+        sheet.add_section("", tiles)
         return sheet
 
     def _tests(self) -> HomeSheet:
@@ -132,31 +183,43 @@ class LessonSheets:
     def _commands(self, *ids: str) -> list[Tile]:
         return [command_tile(self._context.actions[id_], self._wanted) for id_ in ids]
 
-    def _tile(self, lesson: Lesson, item: CourseItem | None = None) -> Tile:
-        """Return the tile of a lesson. Its context menu resets the progress."""
-        store = self._progress.store
-        item = item or course_item(
+    def _tile(self, lesson: Lesson) -> Tile:
+        store, rules = self._progress.store, lesson.rules
+        item = course_item(
             store, lesson.ids, lesson.title, lesson.minutes, data=lambda: lesson.data
         )
+        item = item._replace(counts_moves=bool(rules and rules.counts_moves))
         topics = as_sentence(", ".join(lesson.goals)) if lesson.goals else ""
         tile = Tile(lesson.name, item.title, topics, partial(self._wanted.lesson.emit, lesson.name))
-        if item.done or item.best or store.answers(lesson.ids):
+        self._offer_reset(tile, item, lambda: lesson)
+        if not item.progress.best:
+            return _with_progress(tile, item)
+        return _with_progress(tile, item, self._replay_button(lesson, "Replay"))
+
+    def _offer_reset(self, tile: Tile, item: CourseItem, lesson: Callable[[], Lesson]) -> None:
+        """If a lesson has progress, let the context menu of its tile reset it."""
+        if item.done or item.progress.best or item.progress.answered_questions:
             forget = QAction("Reset progress in this lesson…", tile)
             students = self._context.get(Students)
-            forget.triggered.connect(lambda _=False: students.ask_to_forget(lesson))
+            forget.triggered.connect(lambda _=False: students.ask_to_forget(lesson()))
             tile.addAction(forget)
             tile.setContextMenuPolicy(Qt.ContextMenuPolicy.ActionsContextMenu)
-        if not item.best:
-            return _with_progress(tile, item)
+
+    def _replay_button(self, lesson: Lesson, text: str) -> QWidget:
         play = partial(self._progress.replay, lesson)
-        replay = text_button(f"replay-{lesson.name}", "Replay", play, "Play your best solution.")
+        replay = text_button(f"replay-{lesson.name}", text, play, "Play your best solution.")
         replay.setAccessibleName(f"Replay your best solution: {lesson.title}")
         replay.setProperty("accent", "true")
-        return _with_progress(tile, item, replay)
+        return replay
+
+
+def _read(item: CourseItem) -> Lesson:
+    return read_file(find_lesson(item.name))
 
 
 def _progress_text(items: list[CourseItem]) -> str:
-    return f"{sum(item.is_finished for item in items)} of {counted(len(items), 'lesson')} finished"
+    finished = sum(item.is_finished for item in items)
+    return f"{finished} of {len(items)} finished" if finished else ""
 
 
 def _with_progress(tile: Tile, item: CourseItem, *buttons: QWidget) -> Tile:

@@ -8,6 +8,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QLayout, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -17,7 +18,6 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.teaching.home.course import Course
 from raftviz.ui.teaching.home.entrances import (
     ENTRANCES,
     EXPLORE,
@@ -65,7 +65,7 @@ class Overview(HomeSheet):
             self.homework = Tile("homework", "Your homework", Path(preferences.homework).name, show)
             tiles.insert(0, self.homework)
         side = QWidget()
-        learn = self._learn(Course(store), preferences.last_opened)
+        learn = self._learn(Course(store, preferences.lesson_folders), preferences.last_opened)
         self._side = column_layout(side, learn, margins=0, spacing=GAP)
         for tile in tiles:
             column_layout(
@@ -78,10 +78,11 @@ class Overview(HomeSheet):
         add_items(self.column, (body, 1), self._foot(preferences, store.student))
 
     def _learn(self, course: Course, last_opened: str) -> QFrame:
-        item, lessons = course.suggestion(last_opened), course.lessons
+        lessons = course.lessons
+        item = course.next_step(last_opened) or lessons[0]
         word = "Continue" if item.done and not item.is_finished else "Start"
         start = partial(self._wanted.lesson.emit, item.name)
-        self.main_button = button = option_button(word, start, f"{word}: {item.title}")
+        self.main_button = button = option_button(word, start, f"{word}: {item.numbered_title}")
         button.setObjectName("main")
         button.setAccessibleDescription(item.state)
         button.setProperty("primary", "true")
@@ -94,7 +95,7 @@ class Overview(HomeSheet):
         about.setContentsMargins(0, 0, 0, 14)
         title, state = ElidedLabel(), note_label(item.state)
         title.setFont(changed_font(title.font(), 1.2, bold=True))
-        title.show_text(item.title)
+        title.show_text(item.numbered_title)
         self._details += about, state
         card = QFrame()
         card.setProperty("card", "true")

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from math import ceil
 
-from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QFrame, QWidget
 
@@ -25,7 +25,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.teaching.home.entrances import PRACTICE
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
-from raftviz.ui.teaching.home.tiles import Tile, note_label
+from raftviz.ui.teaching.home.tiles import CHECK_MARK, Tile, note_label
 from raftviz.ui.teaching.practice.controller import PracticeController
 
 _ABOUT = "You are the server: decide, and see what your answer causes"
@@ -52,12 +52,12 @@ class PracticeSheets:
         title, about = _summary(summary) if summary else _invitation([*self._rules.values()])
         word = "Practice again" if summary else "Start"
         _add_main_card(sheet, title, about, word, self._practice.start)
+        sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=200, most=4)
         self._add_suspected_rules(sheet, [*self._rules.values()])
         boxes = [self._box(box) for box in BOXES]
         sheet.add_section("The rules in Figure 2 of the Raft paper", boxes, narrowest=380, most=2)
         boxes = [self._box(box) for box in FURTHER_BOXES]
         sheet.add_section("Raft in real systems", boxes, narrowest=380, most=2)
-        sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=200, most=4)
         return sheet
 
     def _puzzle(self, topic: str) -> Tile:
@@ -213,4 +213,4 @@ class MasteryMark(QWidget):
             elif self._mastery is Mastery.MASTERED:
                 p.drawEllipse(circle)
                 p.setPen(QPen(palette.base().color(), 2))
-                p.drawPolyline([QPointF(6.2, 10.2), QPointF(9, 13), QPointF(13.8, 7.4)])
+                p.drawPolyline(CHECK_MARK)

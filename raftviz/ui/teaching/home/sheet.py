@@ -88,9 +88,10 @@ class HomeSheet(QWidget):
         heading.addWidget(self.way_back, 0, Qt.AlignmentFlag.AlignVCenter)
         contents = QWidget()
         contents.setMaximumWidth(_WIDEST)
-        sentence = text_label(about, tone="muted", scale=1.2)
-        head = column_layout(None, heading, sentence, spacing=2)
-        self.column = column_layout(contents, head, margins=0, spacing=GAP)
+        self.head = column_layout(None, heading, spacing=2)
+        if about:
+            self.head.addWidget(text_label(about, tone="muted", scale=1.2))
+        self.column = column_layout(contents, self.head, margins=0, spacing=GAP)
         row_layout(
             self, None, (contents, 1000), None, margins=(_MARGIN, 22, _MARGIN, 14), spacing=0
         )

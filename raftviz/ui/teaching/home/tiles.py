@@ -2,19 +2,22 @@
 
 from collections.abc import Callable, Sequence
 
-from PySide6.QtCore import QRectF, QSize, Qt
+from PySide6.QtCore import QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QLayout, QSizePolicy, QWidget
 
+from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.teaching.home.course import CourseItem
 
 GAP = 14
 """The distance between two tiles in pixels."""
+
+CHECK_MARK = [QPointF(6.2, 10.2), QPointF(9, 13), QPointF(13.8, 7.4)]
+"""The points of a check mark in a square of 20 by 20."""
 
 _DOT_PITCH = 18
 

@@ -8,8 +8,9 @@ from uuid import uuid4
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.resources import lesson_path
 from raftviz.teaching.lessons.editions import UNSTORED
-from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
@@ -119,16 +120,24 @@ class LessonController(QObject):
         return self.run is not None and self.run.lesson.name == UNSTORED
 
     @property
+    def _is_in_course(self) -> bool:
+        return (
+            self.path is not None and self.path.parent == lesson_path() and not self.homework_item
+        )
+
+    @property
     def up_text(self) -> str:
         """The text of the link for ``go_up``."""
-        return "‹ Practice" if self._is_practice else "‹ Home"
+        if self._is_practice:
+            return "‹ Practice"
+        return "‹ Course" if self._is_in_course else "‹ Home"
 
     def go_up(self) -> None:
         """Show the page on which the student chooses another lesson, or another topic to practice."""
         if self._is_practice:
             self.practice_wanted.emit()
         else:
-            self._context.actions["home-page"].trigger()
+            self._context.actions["welcome" if self._is_in_course else "home-page"].trigger()
 
     @property
     def is_homework(self) -> bool:
@@ -314,16 +323,17 @@ class LessonController(QObject):
         )
         self._controller.show_status(f"The list of lessons {change}.")
 
-    def _later_lessons(self) -> "list[Lesson]":
-        name = "" if self.run is None else self.run.lesson.name
-        return [*dropwhile(lambda lesson: lesson.name != name, self.known_lessons())][1:]
-
-    def following(self) -> "Lesson | None":
-        """Return the lesson that follows the open lesson. At the end of the course or the list, return None."""
-        if self.run is None or self.run.lesson.name in [*lesson_numbers()][-1:]:
+    def following(self) -> CourseItem | None:
+        """Return the next step after the open lesson. If no list contains this lesson, return None."""
+        if not self._lessons_from_here():
             return None
-        return next((lesson for lesson in self._later_lessons() if not lesson.is_challenge), None)
+        course = Course(self.progress.store, self._context.preferences.lesson_folders)
+        return course.next_step(str(self.source), is_leaving=True)
 
     def following_challenges(self) -> "list[Lesson]":
         """Return the challenges between the open lesson and the next one."""
-        return [*takewhile(lambda lesson: lesson.is_challenge, self._later_lessons())]
+        return [*takewhile(lambda lesson: lesson.is_challenge, self._lessons_from_here()[1:])]
+
+    def _lessons_from_here(self) -> "list[Lesson]":
+        name = "" if self.run is None else self.run.lesson.name
+        return [*dropwhile(lambda lesson: lesson.name != name, self.known_lessons())]

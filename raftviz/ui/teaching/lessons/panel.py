@@ -484,13 +484,12 @@ class LessonPanel(View):
         )
         ends = self.lessons.ends_homework
         play = self._play_text
-        title = following.title if following else ""
         series = self.lessons.series.button_text if self.lessons.series else ""
         has_hint = any(hint.level > run.current.hints for hint in self.lessons.tasks.hints)
         item, is_page = self.lessons.homework_item, self.lessons.steps.follows_page()
         self.buttons.show_step(
             run,
-            title,
+            following,
             has_hint=has_hint,
             ends_homework=ends,
             play=play,

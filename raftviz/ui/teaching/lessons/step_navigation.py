@@ -14,6 +14,7 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QGridLayout, QProgressBar, QPushButton, QWidget
 
+from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -66,7 +67,7 @@ class StepButtons(QWidget):
     def show_step(
         self,
         run: LessonRun,
-        next_lesson: str,
+        following: CourseItem | None,
         *,
         has_hint: bool,
         ends_homework: bool = False,
@@ -104,7 +105,7 @@ class StepButtons(QWidget):
         elif ends_homework:
             self._on_text = "Back to homework"
         elif run.is_finished and not can_put_off:
-            self._on_text = f"Next lesson: {next_lesson}" if next_lesson else ALL_LESSONS
+            self._on_text = _text_for(following)
         self._arrange()
         # Take the new height at once. Otherwise, “Next” jumps until Qt has updated the panel.
         self._grid.activate()
@@ -142,6 +143,12 @@ class StepButtons(QWidget):
     def _place_help(self) -> None:
         place = (0, 0, 1, 3) if self._is_narrow else (1, 1, 1, 1)
         self._grid.addWidget(self._help, *place, Qt.AlignmentFlag.AlignHCenter)
+
+
+def _text_for(following: CourseItem | None) -> str:
+    if following is None:
+        return ALL_LESSONS
+    return "Next challenge ›" if following.is_challenge else f"Next lesson: {following.title}"
 
 
 def series_bar() -> QProgressBar:

@@ -19,13 +19,13 @@ from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import lesson_summary
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
+from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.practice.schedule import standings
-from raftviz.ui.teaching.home.course import Course, CourseItem
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import make_version_4
 
@@ -96,7 +96,7 @@ def test_finished_lessons_stay_finished(tmp_path: Path, *, has_mark: bool) -> No
     make_version_4(path)
     store = ProgressStore(path)
     assert all(item.is_finished for item in items(store))
-    assert Course(store).suggestion(str(find_lesson("why-agree"))).name not in STEPS
+    assert Course(store).next_step(str(find_lesson("why-agree"))).name not in STEPS
     assert all(rule.has_finished_lesson for rule in standings(store, 0).values())
 
 

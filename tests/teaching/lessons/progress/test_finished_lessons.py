@@ -10,8 +10,8 @@ import pytest
 
 from raftviz.compat.archived_lessons import archived_text
 from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary
+from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.home.course import course_item
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import make_version_4
 

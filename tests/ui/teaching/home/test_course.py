@@ -7,19 +7,22 @@ from pathlib import Path
 import pytest
 
 from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.home.course import TOPICS, Course
+from raftviz.ui.teaching.home.lesson_sheets import NEEDED_LESSONS
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, complete_steps
 
 
 def suggested(store: ProgressStore, last_opened: object = "") -> tuple[str, int]:
-    item = Course(store).suggestion(str(last_opened))
+    item = Course(store).next_step(str(last_opened))
     return item.name, item.step
 
 
 @pytest.mark.usefixtures("shipped")
-def test_each_chapter_has_topics() -> None:
-    assert Course(ProgressStore()).chapters.keys() == TOPICS.keys()
+def test_the_hunts_have_their_order_and_each_needs_a_lesson() -> None:
+    hunts = Course(ProgressStore()).chapters["Find the bug"]
+    assert [hunt.name for hunt in hunts] == [*NEEDED_LESSONS]
 
 
 def test_a_new_student_starts_with_the_first_lesson() -> None:
@@ -62,7 +65,7 @@ def test_the_course_has_18_lessons() -> None:
 def test_challenges_follow_the_lessons_of_their_chapter() -> None:
     course = Course(ProgressStore())
     for items in course.chapters.values():
-        kinds = [item in course.challenges for item in items]
+        kinds = [item.is_challenge for item in items]
         assert kinds == sorted(kinds)
         assert not kinds[0]
 
@@ -72,3 +75,24 @@ def test_the_next_chapter_does_not_wait_for_the_challenges() -> None:
     store = ProgressStore()
     complete_steps(store, "election-timeouts", 99)
     assert suggested(store, find_lesson("election-timeouts")) == ("replicating-a-command", 0)
+
+
+def test_the_last_challenge_of_a_chapter_leads_to_an_unsolved_one() -> None:
+    store = ProgressStore()
+    store.challenge_done("leaderless", 3, "")
+    assert suggested(store, find_lesson("leaderless")) == ("half-is-enough", 0)
+
+
+def test_after_all_challenges_of_a_chapter_the_lessons_go_on() -> None:
+    store = ProgressStore()
+    for item in Course(store).chapters["Elections"]:
+        store.step_done(item.name, FINISHED)
+    assert suggested(store, find_lesson("leaderless")) == ("replicating-a-command", 0)
+
+
+def test_a_lesson_of_a_teacher_leads_to_the_next_one_in_the_folder(tmp_path: Path) -> None:
+    first, second, store = tmp_path / "a.md", tmp_path / "b.md", ProgressStore()
+    for file in (first, second):
+        file.write_text(HEAD + CRASH, encoding="utf-8")
+    store.step_done("a", FINISHED)
+    assert Course(store, [tmp_path]).next_step(str(first)).name == str(second)

@@ -93,6 +93,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     assert card is not None
     assert "3 actions" in card.words.text()
     assert best(person, "three-of-five") == 3
+    assert place(person).buttons.on.accessibleName() == "Next challenge ›"
     person.press("Ctrl+Shift+R")
     assert re.findall(r"\d+", account(person).count.text()) == ["0", "3"]  # now, and the best
     type_action(person, "partition S1 S2 S3 | S4 | S5")

@@ -1,0 +1,211 @@
+"""The chapters of the course, the student's progress in them, and the next step.
+
+The first frame shows these data, so this module reads only the outlines of the lessons.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from itertools import chain
+from math import ceil
+from pathlib import Path
+from typing import NamedTuple
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.final_test import numbers as tests
+from raftviz.teaching.lessons.parsing.outline import (
+    LessonIds,
+    LessonSummary,
+    lesson_numbers,
+    lesson_summary,
+    shipped_summaries,
+)
+from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
+
+
+class CourseItem(NamedTuple):
+    """A lesson or a test with the student's progress. ``name`` opens it.
+
+    ``step`` is the index of the step at which the lesson resumes. Optional lessons have no ``number``.
+    """
+
+    name: str
+    title: str
+    minutes: int
+    ids: LessonIds
+    progress: LessonProgress
+    step: int
+    number: int = 0
+    is_challenge: bool = False
+    counts_moves: bool = False
+
+    @property
+    def numbered_title(self) -> str:
+        """The title after the number, if the lesson has one."""
+        return f"{self.number} · {self.title}" if self.number else self.title
+
+    @property
+    def done(self) -> int:
+        """The number of finished steps."""
+        return len(self.progress.steps)
+
+    @property
+    def is_finished(self) -> bool:
+        """Whether the student has finished all steps, or solved the challenge."""
+        return self.done >= len(self.ids.steps) or self.progress.best > 0
+
+    @property
+    def has_reached_end(self) -> bool:
+        """Whether the student has finished the last step, even after skipping others."""
+        return self.is_finished or self.ids.steps[-1] in self.progress.steps
+
+    @property
+    def result(self) -> str:
+        """The progress in a few characters, such as “3 of 4” correct answers or “6 moves”."""
+        progress = self.progress
+        if progress.best:
+            return counted(progress.best, "move" if self.counts_moves else "action")
+        if self.is_finished and progress.answered_questions:
+            return f"{progress.correct_answers} of {progress.answered_questions}"
+        if self.is_finished or self.is_challenge:
+            return ""
+        return f"Step {self.step + 1}/{len(self.ids.steps)}" if self.done else f"{self.minutes} min"
+
+    @property
+    def state(self) -> str:
+        """The progress in words, such as “Step 4 of 10 · about 7 minutes left”."""
+        steps = len(self.ids.steps)
+        if self.progress.best:
+            return f"Your best: {self.result}"
+        if self.is_finished:
+            return f"Finished · {self.result} correct" if self.result else "Finished"
+        minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
+        if self.done:
+            return f"Step {self.step + 1} of {steps} · about {minutes} left"
+        return f"About {minutes}"
+
+
+def course_item(
+    store: ProgressStore,
+    ids: LessonIds,
+    title: str,
+    minutes: int,
+    name: str = "",
+    data: Callable[[], bytes] = bytes,
+) -> CourseItem:
+    """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
+    progress = store.standing(ids)
+    step = next((at for at, id_ in enumerate(ids.steps) if id_ not in progress.steps), 0)
+    # A run of another edition cannot continue.
+    if shown := store.shown_steps(ids):
+        with suppress(KeyError, ValueError, OSError, ScriptError):
+            step = ids.steps.index(shown[edition_of(data())])
+    return CourseItem(name or ids.name, title, minutes, ids, progress, step)
+
+
+def final_test_item(store: ProgressStore, number: int) -> CourseItem:
+    """Return the final test with this number."""
+    return course_item(store, tests.ids_of_test(number), tests.title_of_test(number), tests.MINUTES)
+
+
+class Course:
+    """The lessons that come with raftviz, with the progress of the current student.
+
+    The lessons in a teacher's ``folders`` belong to no chapter, but they can be the next step.
+    """
+
+    def __init__(self, store: ProgressStore, folders: Sequence[Path] = ()) -> None:
+        self._store, self._folders = store, folders
+        self._shipped, self._numbers = shipped_summaries(), lesson_numbers()
+        self.lessons = [self._item(found) for found in self._shipped if found.name in self._numbers]
+        """The numbered lessons. All others are optional."""
+
+    @property
+    def chapters(self) -> dict[str, list[CourseItem]]:
+        """The lessons and challenges, by their setting ``part``."""
+        chapters: dict[str, list[CourseItem]] = {}
+        for summary in self._shipped:
+            chapters.setdefault(summary.part, []).append(self._item(summary))
+        return chapters
+
+    def next_step(self, last_opened: str, *, is_leaving: bool = False) -> CourseItem | None:
+        """Return what the student should do next, or None if nothing is left.
+
+        This is the lesson ``last_opened``, until the student reaches its end or ``is_leaving`` it.
+        If the student has opened something else since, prefer a lesson that the student has begun.
+        """
+        last = self._item_of(last_opened)
+        if last is not None and not (is_leaving or last.has_reached_end):
+            return last
+        name = last.ids.name if last else ""
+        first = map(self._item, self._successors(name)) if last else self._begun()
+        wanted = chain(first, self.lessons, map(self._item, self._shipped))
+        return next(
+            (item for item in wanted if not item.is_finished and item.ids.name != name), None
+        )
+
+    def _begun(self) -> Iterator[CourseItem]:
+        optional = (
+            self._item(found)
+            for found in self._shipped
+            if not found.is_challenge and found.name not in self._numbers
+        )
+        return (item for item in chain(self.lessons, optional) if item.done)
+
+    def _successors(self, name: str) -> Iterable[LessonSummary]:
+        """Return the other challenges of a challenge's chapter, or the lessons after a lesson."""
+        files = (path for folder in self._folders for path in folder.glob("*.md"))
+        taken = {found.name for found in self._shipped}
+        own = [found for found in map(_own_lesson, files) if found and found.name not in taken]
+        listed = sorted([*self._shipped, *own], key=lambda found: found.place)
+        at = next((at for at, found in enumerate(listed) if found.name == name), None)
+        if at is None:
+            return ()
+        last, later = listed[at], listed[at + 1 :]
+        lessons = [found for found in later if not found.is_challenge]
+        if last.is_challenge:
+            others = *later, *listed[:at]
+            challenges = [
+                found for found in others if found.is_challenge and found.part == last.part
+            ]
+            return challenges + lessons if last in own else challenges
+        if name in self._numbers:
+            return (found for found in lessons if found.name in self._numbers or found in own)
+        return lessons
+
+    def _item(self, summary: LessonSummary) -> CourseItem:
+        path = summary.path
+        name = summary.name if summary in self._shipped else str(path)
+        item = course_item(
+            self._store, summary.ids, summary.title, summary.minutes, name, path.read_bytes
+        )
+        return item._replace(
+            number=self._numbers.get(name, 0),
+            is_challenge=summary.is_challenge,
+            counts_moves=summary.counts_moves,
+        )
+
+    def _item_of(self, file: str) -> CourseItem | None:
+        """Return the lesson or the test that the setting ``last_opened`` names, or None."""
+        path = Path(file)
+        shipped = next((found for found in self._shipped if found.path.name == path.name), None)
+        if summary := shipped or _own_lesson(path):
+            return self._item(summary)
+        # Settings of earlier releases name a test by a path that does not exist.
+        number = tests.number_of_test(path.stem)
+        return final_test_item(self._store, number) if number else None
+
+
+def _own_lesson(path: Path) -> LessonSummary | None:
+    """Return the outline of the lesson in a file. If the file is no valid lesson, return None."""
+    if path.suffix != ".md":
+        return None
+    from raftviz.files.document_kind import DocumentKind, kind_of_file  # noqa: PLC0415 - rarely needed
+
+    try:
+        if path.is_file() and kind_of_file(path) is DocumentKind.LESSON:
+            return lesson_summary(path, path.read_text(encoding="utf-8-sig"))
+    except (OSError, ValueError, ScriptError):
+        pass  # The file stays among the recent files. Opening it reports the error.
+    return None

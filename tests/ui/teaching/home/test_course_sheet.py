@@ -1,0 +1,86 @@
+"""The sheet that shows the course."""
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.progress_tables import FINISHED
+from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.ui.shell.lesson_view.bars import LessonBar
+from tests.teaching.lessons.sample_lessons import complete_steps
+from tests.ui.user import Person, SharedWindow
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings()))
+
+
+def test_each_lesson_and_challenge_can_be_opened_from_the_start(person: Person) -> None:
+    buttons = person.home("learn")
+    for found in shipped_summaries():
+        assert (buttons.get(found.part) or buttons[found.name]).isEnabled()
+
+
+def test_a_finished_lesson_shows_its_score(person: Person) -> None:
+    store = person.window.lessons.progress.store
+    first, second, *_ = read_file(find_lesson("partitions")).ids.questions
+    store.answered("partitions", first, right=True)
+    store.answered("partitions", second, right=False)
+    store.step_done("partitions", FINISHED)
+    assert person.home("learn")["partitions"].about.text() == "1 of 2"
+
+
+def test_a_begun_lesson_shows_its_step(person: Person) -> None:
+    complete_steps(person.window.lessons.progress.store, "partitions", 2)
+    assert person.home("learn")["partitions"].about.text().startswith("Step 3/")
+
+
+@pytest.mark.parametrize(("more", "note"), [(0, ". No shorter solution is known."), (1, "")])
+def test_only_the_best_known_count_earns_a_star(person: Person, more: int, note: str) -> None:
+    count = best_known(read_file(find_lesson("half-is-enough"))) + more
+    person.window.lessons.progress.store.challenge_done("half-is-enough", count, "")
+    row = person.home("learn")["half-is-enough"]
+    assert row.accessibleDescription() == f"Your best: {count} moves{note}"
+
+
+def test_home_the_course_and_the_end_of_a_lesson_agree(person: Person) -> None:
+    lessons = person.window.lessons
+    lessons.progress.store.step_done("split-votes", FINISHED)
+    lessons.open("a-leader-falls")
+    lessons.steps.go(len(lessons.run.lesson.steps) - 1)
+    on = person.window.panels["lessons"].view.buttons.on
+    on.click()
+    names = [
+        on.accessibleName(),
+        *(person.home(id_)["main"].accessibleName() for id_ in ("", "learn")),
+    ]
+    title = read_file(find_lesson("election-timeouts")).title
+    assert names == [f"Next lesson: {title}", f"Start: 5 · {title}", f"Next: 5 · {title}"]
+
+
+def test_the_way_back_from_a_challenge_leads_to_the_course(person: Person) -> None:
+    person.home("learn")["repair"].click()
+    person.window.findChild(LessonBar).course.click()
+    assert (person.window.home.is_shown, person.window.home.page.sheet.id) == (True, "learn")
+
+
+def test_with_everything_finished_there_is_no_next_step(person: Person) -> None:
+    for found in shipped_summaries():
+        person.window.lessons.progress.store.step_done(found.name, FINISHED)
+    assert "main" not in person.home("learn")
+
+
+def test_a_hunt_names_the_lesson_that_it_needs(person: Person) -> None:
+    assert person.home("Find the bug")["two-leaders"].about.text().startswith("Needs lesson 11")
+
+
+def test_practice_shows_its_puzzles_without_scrolling(person: Person) -> None:
+    puzzles = [tile for id_, tile in person.home("practice").items() if id_.startswith("puzzle/")]
+    QApplication.processEvents()
+    assert {tile.visibleRegion().boundingRect() == tile.rect() for tile in puzzles} == {True}
