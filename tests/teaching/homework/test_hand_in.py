@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.running.challenge import solution_text
 from tests.teaching.lessons.progress.student import Student, results
 from tests.teaching.lessons.sample_lessons import make_version_4
 
-CHALLENGE = next(summary.name for summary in shipped_summaries() if summary.is_challenge)
+CHALLENGE = "three-split-votes"
 ASSIGNMENT = read_assignment(
     f"""---
 title: Week 1
