@@ -15,7 +15,7 @@ from operator import attrgetter
 
 import attrs
 
-from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog, committed_log
+from raftviz.core.sim.committed_log import CommittedLog, committed_log
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
@@ -81,7 +81,6 @@ class CommitHistory:
         """For a copy, the original and the number of its events. It finds the commands in these events."""
         self._highest = max((commits[-1].index for commits in self.logs), default=0)
         self._entries: dict[int, _CommittedEntries] = defaultdict(_CommittedEntries)
-        self._last_log: tuple[list[int], CommittedLog] = [], NOTHING_COMMITTED
         self.is_recorded = False
         """Whether the events come from a recording, which can lack the commits of a leader."""
         for host in hosts:
@@ -114,12 +113,9 @@ class CommitHistory:
         self.logs.append([commit])
 
     def log_of(self, committed: "Committed") -> CommittedLog:
-        """Return the committed log at a time. It is the same object until the next commit."""
-        counts = [known for _, known in committed.logs]
-        if counts != self._last_log[0]:
-            versions = [self._entries[at].parts(*item) for at, item in enumerate(committed.logs)]
-            self._last_log = counts, committed_log(committed.last_index, versions)
-        return self._last_log[1]
+        """Return the committed log at a time."""
+        versions = [self._entries[at].parts(*item) for at, item in enumerate(committed.logs)]
+        return committed_log(committed.last_index, versions)
 
     def until(self, count: int) -> "CommitHistory":
         """Return a copy that contains only the first ``count`` events."""

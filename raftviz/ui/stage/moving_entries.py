@@ -5,7 +5,6 @@ The moving tile is a copy that lands on it.
 """
 
 from collections.abc import Iterator
-from functools import partial
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
@@ -14,10 +13,9 @@ from PySide6.QtWidgets import QWidget
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.entry_tile import corner_of
 from raftviz.ui.base.theme.geometry import Box, LineSegment
-from raftviz.ui.base.theme.primitive_painter import QtTypeface, box_of, paint_primitives
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.primitives import Figure, Point, Stroke, rounded
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.commit_course import CommitCourse, Discs, commit_course
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.headings import committed_tiles
@@ -48,9 +46,6 @@ class MovingEntries(QWidget):
         self.theme = LIGHT
         self.tiles: dict[CommittedLook, Box] = {}
         """The tiles that are on their way, with their present places on the stage."""
-        self._courses: dict[CommitMotion, dict[CommittedLook, CommitCourse]] = {}
-        self._courses_of: tuple[object, ...] = ()
-        self._images = PixmapCache()
         self._time_us = self._step_us = 0.0
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
@@ -83,23 +78,19 @@ class MovingEntries(QWidget):
     def _courses_for(
         self, frame: StageFrame, motion: CommitMotion
     ) -> dict[CommittedLook, CommitCourse]:
-        """Return the courses of the visible tiles of a commit. They are kept until the layout changes."""
+        """Return the courses of the visible tiles of a commit."""
         logs, state, picture = self._logs, frame.state, self._canvas.picture
         if logs.table is None or picture is None:
             return {}
         table, grid, plan, x, y = logs.table, logs.grid, picture.plan, logs.x(), logs.y()
-        of = state.moment.branch, state.details, table.committed, grid, plan, x, y
-        if of != self._courses_of:
-            self._courses_of, self._courses = of, {}
-        if motion not in self._courses:
-            courses = self._courses[motion] = {}
-            start, committed = self._origin(frame, motion, plan), state.moment.committed
-            discs = Discs(tuple(map(plan.center, plan.servers)), plan.radius)
-            columns = Box(x + grid.shape.left, y, logs.width() - grid.shape.left, logs.height())
-            for look, box in committed_tiles(table, grid).items():
-                if committed.event_of(look.index, look.term) == motion.start.number:
-                    courses[look] = commit_course(start, box.moved(x, y), look.size, discs, columns)
-        return self._courses[motion]
+        start, committed = self._origin(frame, motion, plan), state.moment.committed
+        discs = Discs(tuple(map(plan.center, plan.servers)), plan.radius)
+        columns = Box(x + grid.shape.left, y, logs.width() - grid.shape.left, logs.height())
+        return {
+            look: commit_course(start, box.moved(x, y), look.size, discs, columns)
+            for look, box in committed_tiles(table, grid).items()
+            if committed.event_of(look.index, look.term) == motion.start.number
+        }
 
     def _origin(self, frame: StageFrame, motion: CommitMotion, plan: RingLayout) -> Point:
         """Return the end of the full tally. Without a tally, return a point beside the leader."""
@@ -112,21 +103,16 @@ class MovingEntries(QWidget):
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
         """Paint the tiles, with the first one of a commit on top."""
-        family = self._logs.font().family()
         with QPainter(self) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.translate(-self.pos())
             for look, box in reversed(self.tiles.items()):
-                area = QRectF(*box.grown(_MARGIN, _MARGIN)).translated(-self.pos())
-                paint = partial(self._paint_lifted, look, family)
-                self._images.paint(painter, area, (look, family, self.theme.name), paint)
+                self._paint_lifted(painter, look, box)
 
-    def _paint_lifted(
-        self, look: CommittedLook, family: str, painter: QPainter, area: QRectF
-    ) -> None:
+    def _paint_lifted(self, painter: QPainter, look: CommittedLook, box: Box) -> None:
         """Paint a tile with a rim and a shadow, so that it does not seem to change what it passes."""
-        theme, box = self.theme, box_of(area).grown(-_MARGIN, -_MARGIN)
+        theme, typeface = self.theme, QtTypeface(self._logs.font().family())
         rim, corner = box.grown(2.5, 2.5), corner_of(box) + 2.5
         shadow = Figure(rounded(rim.moved(3, 4), corner), fill=theme.text, opacity=0.3)
         border = Figure(rounded(rim, corner), Stroke(theme.text, 1), theme.surface)
-        paint_primitives(
-            painter, [shadow, border, *draw_look(look, box, theme, QtTypeface(family))]
-        )
+        paint_primitives(painter, [shadow, border, *draw_look(look, box, theme, typeface)])

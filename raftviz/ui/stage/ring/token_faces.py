@@ -159,7 +159,6 @@ def message_look(
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch)
 
 
-@lru_cache(maxsize=512)
 def _dot_stretch(
     plan: RingLayout, lane: Lane, dot: MessageFace, leader: int
 ) -> tuple[float, float]:
