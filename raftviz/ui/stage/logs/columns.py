@@ -44,8 +44,6 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     marked: float = 0
     """The width of the receipts and the rival entries above a marked column."""
     changes: frozenset[MemberChange] = frozenset()
-    prefers_names: bool = False
-    """Whether the beginning on which all logs agree folds before tiles lose their commands."""
 
     @property
     def capacity(self) -> int:
@@ -151,14 +149,11 @@ def shown_indexes(
     # The entry before a conflict shows up to where the logs agree.
     first = min(*wanted, *[max(1, index - 1) for index in conflicts], last)
     if first > last - count:
-        return _with_room_for_changes(room, range(max(1, last - count + 1), last + 1), first)
+        return range(max(1, last - count + 1), last + 1)
     # As in the figures of the paper, narrow tiles show only their terms.
     rest = room.width - (len(marked) * (_MARKED - _THINNEST) * size if marked[1:] else 0)
     if conflicts and _width(room, range(first, last + 1), narrow, last) <= rest:
-        name = _NAMED * size + room.term
-        saves_names = _width(room, range(first, last + 1), name, last) <= rest < last * name
-        is_folded = last * narrow > rest or (saves_names and room.prefers_names)
-        return range(first, last + 1) if is_folded else everything
+        return everything if last * narrow <= rest else range(first, last + 1)
     chosen: set[int] = set()
     for index in wanted:
         if not chosen or _width(room, chosen | {index}, narrow, last) <= room.width:
@@ -167,16 +162,6 @@ def shown_indexes(
         if _width(room, chosen | {index}, tight, last) <= room.width:
             chosen.add(index)
     return tuple(sorted(chosen))
-
-
-def _with_room_for_changes(room: ColumnRoom, shown: range, first: int) -> range:
-    """Fold further indexes before ``first``, until each change of the members has room for its words."""
-    while room.prefers_names and room.changes and shown.start < first:
-        widths = [wanted_width((), index, room) - room.term for index in shown]
-        if sum(widths) <= room.width - room.fold:
-            break
-        shown = shown[1:]
-    return shown
 
 
 def _neighbors(conflicts: tuple[int, ...], last: int, count: int) -> Iterator[int]:

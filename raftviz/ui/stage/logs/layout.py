@@ -120,14 +120,13 @@ def grid_for(
     unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
     changes = table.changes if table.has_commands else frozenset()
     marked = _harm_width(table, places, small)
-    prefers_names = table.has_commands and not room.prefers_entries
-    across = ColumnRoom(
-        left, free, small, fold, tight, term, unused, marked, changes, prefers_names
-    )
+    across = ColumnRoom(left, free, small, fold, tight, term, unused, marked, changes)
     logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
-        shown = _unfolded_indexes(table, across, last, asked, whole)
+        # Beside a text, which can point at any entry, none folds to make room for receipts.
+        can_fold = table.compared_machines or (table.has_commands and not room.prefers_entries)
+        shown = _unfolded_indexes(table, across, last, asked, whole if can_fold else ())
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
@@ -157,8 +156,6 @@ def _unfolded_indexes(
     """Return the indexes that have a column until the user scrolls."""
     important = _important_indexes(table, last)
     conflicts = table.committed.conflicts + table.extent.conflicts
-    if not (room.prefers_names or table.compared_machines):
-        marked = ()  # A text can point at any entry, so none folds to make room for receipts.
     return shown_indexes(room, last, conflicts, important, asked + table.named_indexes, marked)
 
 

@@ -1,5 +1,6 @@
 """What gives way if logs are too long for their cards."""
 
+import pytest
 from msgspec.structs import replace
 
 from raftviz.core.explain.member_changes import MemberChange
@@ -11,20 +12,21 @@ from raftviz.ui.stage.logs.committed_glyphs import draw_committed
 from raftviz.ui.stage.logs.pieces import CommittedLook
 from tests.ui.fixed_typeface import FixedTypeface
 
-ROOM = ColumnRoom(left=0, width=340, size=12, fold=20, tight=43, prefers_names=True)
+ROOM = ColumnRoom(left=0, width=340, size=12, fold=20, tight=43)
 
 
-def test_the_common_beginning_folds_before_tiles_lose_their_names():
-    assert shown_indexes(ROOM, 14, (8,), []) == range(7, 15)
+@pytest.mark.parametrize("conflict", [3, 8])
+def test_nothing_folds_while_narrow_tiles_fit(conflict):
+    assert shown_indexes(ROOM, 14, (conflict,), []) == range(1, 15)
 
 
-def test_nothing_folds_if_the_names_would_still_not_fit():
-    assert shown_indexes(ROOM, 14, (3,), []) == range(1, 15)
+def test_the_common_beginning_folds_if_narrow_tiles_do_not_fit():
+    assert shown_indexes(ROOM, 15, (8,), []) == range(7, 16)
 
 
-def test_an_old_entry_folds_before_a_learner_loses_its_word():
+def test_a_change_of_the_members_folds_no_further_entry():
     room = replace(ROOM, width=322, changes=frozenset({MemberChange(13, ("learner S6", "(+S6)"))}))
-    assert shown_indexes(room, 14, (), []) == range(9, 15)
+    assert shown_indexes(room, 14, (), []) == range(8, 15)
 
 
 def test_a_narrow_committed_tile_has_its_term_even_if_its_command_is_short():
