@@ -132,8 +132,6 @@ class Chronicle:
         self._responses: dict[int, int] = {}
         self._commits: set[int | None] = set()
         """The requests whose commit has a line."""
-        self._lacking_copies: set[int | None] = set()
-        """The requests between their first copy and their majority. Only these copies get lines."""
         self._appends: Counter[int | None] = Counter()
         """For each request, how many entries it has become."""
         self._items_of: defaultdict[int, list[_Item]] = defaultdict(list)
@@ -266,21 +264,10 @@ class Chronicle:
             self._follow_deletions(milestone)
         if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
             note = self._follow_leaders(record)
-        if self._is_spare_copy(milestone):
-            return
         repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
         if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
         self._list(milestone, record, note)
-
-    def _is_spare_copy(self, milestone: Milestone) -> bool:
-        """Follow the copies of a request, and return whether its majority does not need this one."""
-        kind, request = milestone.kind, milestone.request
-        if kind is MilestoneKind.FIRST_COPY:
-            self._lacking_copies.add(request)
-        elif kind in (MilestoneKind.MAJORITY, MilestoneKind.COMMIT):
-            self._lacking_copies.discard(request)
-        return kind is MilestoneKind.COPY and request not in self._lacking_copies
 
     def _list(self, milestone: Milestone, record: Record, note: str) -> None:
         """Give a milestone a line, or add it to the line that it repeats."""

@@ -230,6 +230,6 @@ def test_a_majority_that_is_still_saving_is_not_said_to_have_an_entry():
 
 
 @pytest.mark.parametrize("servers", [5, 6, 9])
-def test_each_copy_that_a_majority_needs_has_a_line(servers):
+def test_each_copy_before_the_commit_has_a_line(servers):
     text = f"raft 1\ncluster {servers}\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\n"
-    assert sum("copied x=1" in line.text for line in lines(played(text))) == servers // 2
+    assert sum("copied x=1" in line.text for line in lines(played(text))) == servers - 1

@@ -55,7 +55,7 @@ def test_the_chronicle_keeps_the_retry_of_a_lost_command():
     told = chronicle(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
     verbs = [text.split()[1] for text in told if "b=1" in text]
     assert verbs[:5] == ["sent", "appended", "overwrote", "sent", "appended"]
-    assert verbs[5:] == ["copied", "copied", "committed", "got"]
+    assert verbs[5:] == ["copied", "copied", "copied", "copied", "committed", "got"]
 
 
 def test_a_side_counts_only_its_running_servers():

@@ -142,7 +142,7 @@ def test_the_steps_of_an_earlier_write_unfold_and_fold(shared_window):
     person = shared_window.open(played(TWO_WRITES))
     before, cursor = rows(person), person.session.cursor
     click_row(person, row_with(person, "committed x=1"), "link")
-    assert sum("x=1" in row.text for row in rows(person)) == 6
+    assert sum("x=1" in row.text for row in rows(person)) == 8
     line = row_with(person, "committed x=1")
     QTest.keySequence(focus(person, line), "Shift+Return")
     assert (rows(person), person.session.cursor) == (before, cursor)
