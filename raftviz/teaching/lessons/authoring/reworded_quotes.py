@@ -8,6 +8,9 @@ import re
 
 from raftviz.teaching.lessons.pointers import TextPointer
 
+_FORMER_COMMIT_LABELS = "committed to #{last_index}", "committed this"
+"""The former labels above the committed entries. Their quotes point at the committed log."""
+
 _FORMER_WORDS = (
     # What a server waits for
     "vote votes pre from has its own needs more confirmed by not yet copy copies count read waits for",
@@ -15,7 +18,8 @@ _FORMER_WORDS = (
     # The sides of a partition
     "of server servers running can cannot may still no commit commits elect",
     # The lines above the columns
-    "committed to this is was with as at client clients got told",
+    *_FORMER_COMMIT_LABELS,
+    "is was with as at client clients got told",
     # Harm
     "led without lost executed again stored same different became log says sent missed first second",
     "empty config ✗ booked too early miscounted",
@@ -31,6 +35,11 @@ _FORMER_BUTTONS = re.compile(
     r"|(add to|remove from) the cluster|(lose|hold) the .+"
 )
 """The former titles of buttons, without the names of servers."""
+
+
+def is_former_commit_label(words: str, last_index: int) -> bool:
+    """Return whether an earlier release drew these words above the entries committed up to an index."""
+    return words.lower() in [label.format(last_index=last_index) for label in _FORMER_COMMIT_LABELS]
 
 
 def quotes_reworded_text(pointer: TextPointer) -> bool:

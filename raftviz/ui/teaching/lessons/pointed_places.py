@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QAbstractButton, QWidget
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
 from raftviz.teaching.lessons.highlights import named_servers
 from raftviz.teaching.lessons.pointers import TextPointer
 from raftviz.ui.base.theme.entry_tile import TileLook
@@ -149,12 +150,8 @@ class _StageSearch:
             if _is_title(words, title):
                 yield piece.box
         elif isinstance(piece.look, pieces.BandLook):
-            # Lessons of earlier releases can quote other labels of the committed entries.
             last = self._logs.table.committed.last_index if self._logs.table else 0
-            if _contains(text, words) or words.lower() in (
-                f"committed to #{last}",
-                "committed this",
-            ):
+            if _contains(text, words) or is_former_commit_label(words, last):
                 yield piece.box
         elif (kind == "value" and words) or (
             kind == "text" and not isinstance(piece.look, TileLook | pieces.CapsuleLook)
