@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.visible_harm import ticket_words, visible_harm
-from raftviz.core.properties.properties import LEADER_COMPLETENESS
+from raftviz.core.properties import properties
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
@@ -21,6 +21,13 @@ from raftviz.teaching.lessons.running.wins import ChangedRuleWin
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
+
+_FURTHER_HARMS = (
+    properties.LEADER_COMPLETENESS,
+    properties.EXACTLY_ONCE_EXECUTION,
+    properties.LINEARIZABILITY,
+)
+"""The endings also mark these violations, because tasks ask for them."""
 
 
 def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
@@ -59,7 +66,7 @@ def _endings(
 ) -> tuple[RunEnding, RunEnding]:
     raft.finish(-1)
     for run in (changed, raft):
-        run.harms += (LEADER_COMPLETENESS,)
+        run.harms += _FURTHER_HARMS
     left, right = harm_tables(changed, raft)
     harm, harm_in_raft = _harm(changed), _harm(raft)
     sentences = [_possible_moves(repetition)]
