@@ -4,14 +4,14 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 import attrs
-from PySide6.QtCore import QRectF, QSize, QVariantAnimation
+from PySide6.QtCore import QPointF, QRectF, QSize, QVariantAnimation
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import motion_us
-from raftviz.core.session.selection import Picked, PickedEntry
+from raftviz.core.session.selection import Picked, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_question import PictureQuestion
@@ -70,11 +70,18 @@ class Stage(QWidget):
             part.setParent(self)
         self.moving_entries = MovingEntries(self, self.canvas, self.logs)
         self.curtain = Curtain(self)
+        self.canvas.pointer.card_at = self._card_at
         self.canvas.planner.move_bar_to(self)
         self.canvas.planner.changed.connect(self._place_parts)
         self.canvas.planner.changed.connect(self._show_frame)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
         self.setMinimumSize(320, 200)
+
+    def _card_at(self, on_ring: QPointF) -> int:
+        cards = self.logs.viewport()
+        at = cards.mapFrom(self, self.canvas.mapTo(self, on_ring))
+        found = self.logs.picked_at(at) if cards.rect().contains(at.toPoint()) else None
+        return server_of(found) or 0
 
     def sizeHint(self) -> QSize:
         """Return a size that suits a cluster of five servers."""

@@ -4,11 +4,14 @@ from math import hypot
 
 import attrs
 
-from raftviz.core.offers.side_moves import isolate, move_to
+from raftviz.core.offers.moves import copy_offer, vote_offer
+from raftviz.core.offers.side_moves import isolate, move_to, other_sides
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.actions.types import Action, Drop, Heal
+from raftviz.core.sim.actions.types import Action, Drop, Heal, Partition
 from raftviz.core.sim.history import Moment
+from raftviz.raft.sentences import capitalized
+from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
@@ -28,11 +31,19 @@ class DragEffect:
 
 
 def drag_effect(
-    moment: Moment, picture: ClusterPicture, dragged: Draggable, path: LineSegment
+    moment: Moment, picture: ClusterPicture, dragged: Draggable, path: LineSegment, card: int
 ) -> DragEffect:
-    """Return the effect of dragging an object from the start of ``path`` to its end."""
+    """Return the effect of dragging an object from the start of ``path`` to its end.
+
+    ``card`` is the server whose card is at the end, or 0.
+    """
     if isinstance(dragged, PickedServer):
-        return _of_server(moment, picture, dragged.id, path)
+        server = dragged.id
+        if receiver := card or _receiver_at(moment, picture, server, path):
+            return _onto_server(moment, server, receiver)
+        if moment.permissions.obstacle(Partition.word):
+            return DragEffect(f"Drag {moment.naming.name(server)} onto another server")
+        return _of_server(moment, picture, server, path)
     flight, sign = moment.state.flights.get(dragged.flight_id), picture.message(dragged.flight_id)
     if flight and sign and _is_far(path) and sign.lane.distance(path.x2, path.y2) > _NEAR_START:
         return DragEffect("Release to drop the message", Drop(selector_of(flight)))
@@ -41,6 +52,34 @@ def drag_effect(
 
 def _is_far(path: LineSegment) -> bool:
     return hypot(path.x2 - path.x1, path.y2 - path.y1) > _NEAR_START
+
+
+def _receiver_at(moment: Moment, picture: ClusterPicture, server: int, path: LineSegment) -> int:
+    """Return the nearest server of its own side that a dragged server touches, or 0."""
+    excluded = {server}.union(*other_sides(moment.state, server))
+    distances = {
+        sign.id: distance
+        for sign in picture.servers
+        if sign.id not in excluded
+        and (distance := hypot(sign.x - path.x2, sign.y - path.y2)) < 2 * sign.radius
+    }
+    return min(distances, key=distances.__getitem__, default=0) if _is_far(path) else 0
+
+
+def _onto_server(moment: Moment, sender: int, receiver: int) -> DragEffect:
+    """Return the move in which the request of a dragged server reaches another. It never cuts a link."""
+    role, name = moment.state.hosts[sender].server.role, moment.naming.name
+    if not moment.network.is_whiteboard:
+        return DragEffect(f"Drag {name(sender)} to an empty place")
+    if isinstance(role, Candidate):
+        offer, words = vote_offer(moment, sender, receiver), f"ask {name(receiver)} to vote"
+    elif isinstance(role, Leader):
+        offer, words = copy_offer(moment, sender, receiver), f"copy to {name(receiver)}"
+    else:
+        return DragEffect(f"{name(sender)} has no request to send")
+    if offer.obstacle:
+        return DragEffect(capitalized(offer.obstacle))
+    return DragEffect(f"Release to {words}", offer.action)
 
 
 def _of_server(

@@ -15,7 +15,7 @@ from raftviz.core.session.selection import (
     PickedServer,
     server_of,
 )
-from raftviz.core.sim.actions.types import Drop, Partition
+from raftviz.core.sim.actions.types import Copy, Drop, Partition, ReachVoters
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -51,6 +51,8 @@ class PointerInput(QObject):
         self._canvas = canvas
         self.can_perform: Callable[[type], bool] = lambda _: True
         """A function that returns whether the user can perform a kind of action now."""
+        self.card_at: Callable[[QPointF], int] = lambda _: 0
+        """A function that returns the server whose card is at a point beside the diagram, or 0."""
         self._hovered: Picked | None = None
         self._press: _Press | None = None
         self.is_dragging = False
@@ -77,7 +79,8 @@ class PointerInput(QObject):
             is_free = found.flight_id in moment.state.flights and not self._canvas.planner.is_active
             return found if is_free and self.can_perform(Drop) else None
         server = server_of(found)
-        can_move = len(moment.state.hosts) > 1 and self.can_perform(Partition)
+        kinds = (Partition, ReachVoters, Copy) if moment.network.is_whiteboard else (Partition,)
+        can_move = len(moment.state.hosts) > 1 and any(map(self.can_perform, kinds))
         return PickedServer(server) if server and can_move else None
 
     # Pointing
@@ -151,7 +154,8 @@ class PointerInput(QObject):
             if not effects.leaves_side(picture, dragged.id, path):
                 return f"Drag {words}", None
             return f"Release to move {words}", lambda: planner.move_server(dragged.id)
-        effect = effects.drag_effect(moment, picture, dragged, path)
+        card = self.card_at(QPointF(path.x2, path.y2)) if moment.network.is_whiteboard else 0
+        effect = effects.drag_effect(moment, picture, dragged, path, card)
         return effect.hint, partial(canvas.acted.emit, effect.action) if effect.action else None
 
     def _show_hint(self, words: str, anchor: Box, *, is_ready: bool) -> None:

@@ -4,7 +4,10 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
+from raftviz.core.session.moves import last_move
 from raftviz.core.sim.actions import types as acts
+from tests.core.sim.whiteboards import WRITTEN, board
+from tests.ui.stage.logs.whiteboard_clicks import middle
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 pytestmark = pytest.mark.slow
@@ -118,3 +121,42 @@ def test_dragging_changes_only_the_plan_while_a_partition_is_planned(person: Per
     drag(person, person.server_at(min(plan.second)), person.server_at(min(plan.first)))
     assert person.window.canvas.planner.preview == plan.with_server_moved(min(plan.second))
     assert not sides(person)
+
+
+@pytest.mark.parametrize("onto_card", [False, True])
+@pytest.mark.parametrize(
+    ("moves", "move"),
+    [
+        ("elect S1", acts.ReachVoters(1, (2,))),
+        ("elect S1 with S2", acts.ReachVoters(1, (2,))),
+        (WRITTEN, acts.Copy(1, (2,))),
+    ],
+)
+def test_a_server_that_is_dragged_onto_another_sends_its_request(
+    shared_window: SharedWindow, moves: str, move: acts.Action, onto_card: bool
+) -> None:
+    person = shared_window.open(board(moves))
+    logs = person.window.logs
+    card = person.window.canvas.mapFromGlobal(logs.mapToGlobal(middle(logs.grid.card(1))))
+    drag(person, person.server_at(1), card if onto_card else person.server_at(2))
+    assert last_move(person.session.moment).act == move
+
+
+@pytest.mark.parametrize("moves", ["", "elect S1; crash S2", "elect S1; whiteboard off"])
+def test_a_drag_onto_a_server_changes_nothing_without_a_possible_move(
+    shared_window: SharedWindow, moves: str
+) -> None:
+    person = shared_window.open(board(moves))
+    count = person.session.count
+    drag(person, person.server_at(1), person.server_at(2))
+    assert person.session.count == count
+
+
+def test_a_challenge_without_partitions_lets_a_candidate_only_ask(person: Person) -> None:
+    assert person.window.lessons.open("half-is-enough")
+    person.window.controller.dispatch(acts.Elect(1))
+    person.window.controller.finish_move()
+    person.wait(1, frames=2)
+    drag(person, person.server_at(1), ABOVE)
+    drag(person, person.server_at(1), person.server_at(2))
+    assert (sides(person), last_move(person.session.moment).act) == ([], acts.ReachVoters(1, (2,)))
