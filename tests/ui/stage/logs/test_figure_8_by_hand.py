@@ -24,7 +24,7 @@ def click_on_card(person, number, label):
     place = next(
         middle(offer.box)
         for offer in view.moves.offers.all
-        if offer.server == number and offer.look and " ".join(offer.look.lines) == label
+        if offer.server == number and " ".join(getattr(offer.look, "lines", ())) == label
     )
     QTest.mouseMove(view.viewport(), place)
     QTest.mouseClick(view.viewport(), LEFT, pos=place)

@@ -113,3 +113,14 @@ def test_each_move_lists_its_mishaps_in_the_same_order(shared_window, moves, nam
     titles = [entry.text() for entry in menu.actions()]
     menu.close()
     assert titles == [mishap.words.capitalize() for mishap in Mishap][:5]
+
+
+@pytest.mark.slow
+def test_tab_and_enter_open_the_arrow(shared_window):
+    person = shared_window.open(board(WRITTEN))
+    view = person.window.logs
+    QTest.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=middle(view.grid.head(0)))
+    for key in (*[Qt.Key.Key_Tab] * 3, Qt.Key.Key_Return):
+        QTest.keyClick(view, key)
+    choose("Lose the request")
+    assert last_move(person.session.moment).act.mishap is Mishap.LOSE_REQUEST

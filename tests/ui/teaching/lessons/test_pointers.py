@@ -73,8 +73,8 @@ def lesson(tmp_path):
 
 @pytest.fixture
 def broken(window, lesson):
-    def targets(body):
-        faults = check_pointers(window, lesson(body))
+    def targets(body, head=HEAD):
+        faults = check_pointers(window, lesson(body, head))
         return [fault.sentence.split("“")[1].split("”")[0] for fault in faults]
 
     return targets
@@ -298,3 +298,15 @@ def test_a_pointer_at_what_a_state_machine_lacks_is_only_a_warning(window, lesso
     stale = "partition S3\nrequest book Bob to S1\nrun 90ms\nrequest get to S3\nrun 50ms"
     body = block("do", stale) + links("value:S3 none", "value:S3 free", "value:S3 seat 1")
     assert {*map(type, check_pointers(window, lesson(body, head)))} == {PointerWarning}
+
+
+@pytest.mark.parametrize(("start", "server"), [("", ""), ("  elect S1\n", "S2 ")])
+def test_lose_or_hold_points_at_the_arrows_and_their_key(broken, start, server):
+    head = f"---\ntitle: Arrows\nservers: 3\nchallenge: true\nstart: |\n  whiteboard on\n{start}---\n# Look\n"
+    body = links(f"button:{server}Lose or hold") + CRASH
+    assert not broken(body, head)
+
+
+def test_a_challenge_without_mishaps_has_no_arrows(broken):
+    head = "---\ntitle: Plain\nchallenge: true\nmoves: [elect, crash]\nstart: |\n  whiteboard on\n  elect S1\n---\n# Look\n"
+    assert broken(links("button:Lose or hold") + CRASH, head)
