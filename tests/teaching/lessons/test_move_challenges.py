@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import PickedServer
-from raftviz.core.sim.actions.types import Action, Copy, Elect, ReachVoters, Request
+from raftviz.core.sim.actions.types import Action, ChangeMembers, Copy, Elect, ReachVoters, Request
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.parser import read_lesson
@@ -119,3 +119,11 @@ def test_a_resumed_challenge_has_the_same_moves() -> None:
 def test_a_longer_route_has_no_star() -> None:
     words = score_words(ActionCount(9), known=7, own_best=8)
     assert words == ("Solved in 9 moves", "Best known: 7 · Your best: 8")
+
+
+def test_a_read_and_a_change_of_members_name_their_server() -> None:
+    actions = Elect(1, (2, 3)), Request("get", 1), Copy(1, (2, 3)), ChangeMembers((1, 2, 3))
+    assert sentences(played(*actions, moves="[elect, read, copy, members]"))[1::2] == [
+        "A client sends a read to S1.",
+        "S1 begins to change the members to S1, S2 and S3.",
+    ]

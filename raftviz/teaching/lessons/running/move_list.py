@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from raftviz.core.explain.moves.titles import move_title, played_title
 from raftviz.core.session.moves import PlayedMove, moves_until, rests
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.action import READ
+from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import START_ELECTION, WIN_ELECTION
@@ -45,6 +47,19 @@ def _title(number: int, moment: Moment) -> str:
     return str(played_title(moment.history, moment.branch, number, moment.count))
 
 
+def _action_sentence(part: PlayedMove) -> str:
+    act, naming = part.act, part.end.naming
+    if isinstance(act, acts.ChangeMembers):
+        leader = naming.name(part.end.branch[part.first].part)
+        voters = naming.names(resolve(part.before, voter) for voter in act.voters)
+        return f"{leader} begins to change the members to {voters}"
+    if isinstance(act, acts.Request) and READ in act.needed_permissions:
+        return (
+            f"A client sends a read to {naming.name(resolve(part.before, act.target or 'leader'))}"
+        )
+    return _title(part.first, part.end)
+
+
 def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
     """Tell the actions of one move, and the election that it wins."""
     first, end = parts[0], parts[-1].end
@@ -59,7 +74,7 @@ def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
     has_mishap = any(act.reach.mishap for act in exchanges)
     is_partial = any(isinstance(act, acts.Copy) and act.up_to is not None for act in exchanges)
     if has_mishap or is_partial or not exchanges or isinstance(first.act, acts.ReachVoters):
-        yield from (_title(part.first, part.end) for part in parts)
+        yield from map(_action_sentence, parts)
     elif not (wins and end.branch[first.first].has(START_ELECTION)):
         kind = acts.Copy if isinstance(first.act, acts.Copy) else acts.Elect
         whole = kind(exchanges[0].sender, receivers)

@@ -19,6 +19,7 @@ from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.homework_step import first_tries
+from raftviz.ui.teaching.lessons.move_cards import ScoreCard
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
@@ -89,6 +90,8 @@ class StepPage(StepArea):
         self.pin(next_to_do(widgets))
         if run.current.is_done and (proof := page.findChild(ProofCard)):
             self.keep_end_in_view(proof)
+        if score := page.findChild(ScoreCard):
+            self.scroll_to(score)
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)
