@@ -9,8 +9,10 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.hand_in import evidence_of, submission_of, write_submission
+from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.submission import (
     MAX_SIZE,
     Submission,
@@ -189,3 +191,11 @@ def test_the_table_keeps_a_formula_after_a_semicolon_as_text() -> None:
     store = ProgressStore(student="Ada;=1+1")
     store.step_done("split-votes", "two-and-two")
     assert "Ada;'=1+1" in store.as_csv([])
+
+
+def test_a_challenge_that_counts_moves_is_replayed(tmp_path: Path) -> None:
+    plan = b"---\ntitle: Week 2\n---\n\n- 2 points: [Half](lesson:half-is-enough)\n"
+    text = packed(read_plan(plan), tmp_path, ()).text
+    (item,), store = read_assignment(text.encode()).items, ProgressStore()
+    Student(item.lesson_for("1"), store).work(random.Random(1))
+    assert len(replayed(store, item).tasks) == 1

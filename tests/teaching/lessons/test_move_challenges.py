@@ -127,3 +127,11 @@ def test_a_read_and_a_change_of_members_name_their_server() -> None:
         "A client sends a read to S1.",
         "S1 begins to change the members to S1, S2 and S3.",
     ]
+
+
+def test_a_branch_that_leaves_the_preparation_cannot_win() -> None:
+    text = challenge_text().replace("whiteboard on", "whiteboard on\n  elect S4")
+    run = LessonRun(read_lesson(text, "halves"))
+    run.session.go_to_start()
+    run.session.dispatch(Elect(1))
+    assert "before the start" in run.observer.count_actions().obstacle(run.lesson.rules)

@@ -120,12 +120,16 @@ class ActionCount:
     forbidden_actions: tuple[str, ...] = ()
     by_lesson: bool = False
     moves: tuple[tuple[int, ...], ...] = ()
+    leaves_preparation: bool = False
+    """Whether the moves begin at another position than the prepared one."""
 
     def obstacle(self, rules: ChallengeRules) -> str:
         """If the student's actions break a rule of the challenge, return a message.
 
         Otherwise, return an empty text.
         """
+        if self.leaves_preparation:
+            return "You have changed the run before the start of the challenge. Undo this change."
         if self.forbidden_actions:
             words = " and ".join(action_names(self.forbidden_actions))
             return f"Not allowed in this challenge: {words}. Go back in time, or restart the step."

@@ -155,7 +155,9 @@ class StepObserver:
             return ActionCount(len(own), forbidden, by_lesson)
         numbers = [*own]
         moves = tuple(tuple(numbers[at] for at in move) for move in group_moves([*own.values()]))
-        return ActionCount(len(moves), forbidden, by_lesson, moves)
+        start = self._progress.current.student_start
+        leaves = shared_events(start, branch) < start.count
+        return ActionCount(len(moves), forbidden, by_lesson, moves, leaves)
 
     def _reopen_tasks(self) -> bool:
         """If the student has gone back in time, mark the tasks that were finished later as unfinished.
