@@ -43,7 +43,7 @@ def dispatch_together(session: Session, actions: tuple[Action, ...]) -> Record |
     finally:
         session.on_edit = on_edit
         if edits:
-            on_edit(Edit(edits[-1].title, undo, redo))
+            on_edit(Edit(edits[-1].title, undo, redo, edits[0].acted_at))
 
 
 # Branches

@@ -457,7 +457,8 @@ class Session(HistoryCursor):
                 stand_ins[line.number] = stood_in
             self.restore_cursor(attrs.evolve(after, branch=shown))
 
-        self.on_edit(Edit(title, undo, redo))
+        acted_at = attrs.evolve(before, branch=after.branch) if after.count > before.count else None
+        self.on_edit(Edit(title, undo, redo, acted_at))
 
     def _open_world(self, name: str) -> World:
         return self.use_world(

@@ -31,6 +31,8 @@ class Edit:
     title: str
     undo: Callable[[], None]
     redo: Callable[[], None]
+    acted_at: Cursor | None = None
+    """For an action: the position before it, on the branch that contains it."""
 
 
 def checked_name(name: str, taken: set[str]) -> str:

@@ -1,6 +1,5 @@
 """Judge a student's work on a puzzle."""
 
-from raftviz.core.session.moves import rests
 from raftviz.core.sim.events import Acted
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -17,8 +16,8 @@ def used_moves(run: LessonRun) -> int:
     """Return the number of the student's moves. Moves after the end of the task do not count."""
     step = run.current
     end = step.position if step.is_done else run.reveals.present
-    records = end.branch.acts(step.student_start.count, end.count)
-    return count_moves(record.event.act for record in records if isinstance(record.event, Acted))
+    events = (record.event for record in end.branch.acts(step.student_start.count, end.count))
+    return count_moves(event.act for event in events if isinstance(event, Acted) and not event.note)
 
 
 def moves_note(puzzle: Puzzle, run: LessonRun) -> str:
@@ -29,8 +28,4 @@ def moves_note(puzzle: Puzzle, run: LessonRun) -> str:
     used, limit = used_moves(run), len(puzzle.solution)
     if step.is_done and used > limit:
         return f"You used {used} moves, but {limit} are enough: {puzzle.answer}."
-    count = f"Moves used: {used} of {limit}."
-    is_last_move_playing = used == limit and not rests(run.session.moment)
-    if step.is_done or used < limit or is_last_move_playing:
-        return count
-    return f"{count} You can go on, but with more than {limit} moves, the puzzle does not count as solved. To try again, click “Restart step”."
+    return f"Moves used: {used} of {limit}."

@@ -4,6 +4,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_history import SlideHistory
+from raftviz.ui.teaching.lessons.controller import LessonController
 
 
 def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:
@@ -13,8 +14,23 @@ def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:
     return plans.history if is_next and not plans.is_presenting else None
 
 
+def _undo(context: AppContext) -> None:
+    moves = context.get(LessonController).moves
+    (_slides(context) or (moves if moves.undoes_next else context.session)).undo()
+
+
+@requires("There is nothing to undo.")
+def _can_undo(context: AppContext) -> bool:
+    if _slides(context):
+        return True
+    moves = context.get(LessonController).moves
+    return moves.can_undo if moves.undoes_next else context.session.undo_stack.canUndo()
+
+
 def _undo_text(context: AppContext) -> str:
     slides = _slides(context)
+    if not slides and context.get(LessonController).moves.undoes_next:
+        return "Undo move"
     return f"Undo {slides.undo_text if slides else context.session.undo_stack.undoText()}".strip()
 
 
@@ -27,9 +43,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "undo", "Undo", "Edit", ("Ctrl+Z",),
         "Undo your last change, and go to the time at which you made it.",
-        lambda c: (_slides(c) or c.session).undo(), requires(
-        "There is nothing to undo.")(lambda c: bool(_slides(c) or c.session.undo_stack.canUndo())),
-        says=_undo_text,
+        _undo, _can_undo, says=_undo_text,
     ),
     WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),

@@ -12,10 +12,9 @@ from raftviz.teaching.lessons.running.trials import StepTrial
 
 ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
 YOUR_TURN = "The clock waits for your next action."
-STILL_OPEN = "The task is still open. Go on, or try again."
 GO_ON = "The task is still open."
 NEXT_MOVE = "Make your next move."
-PLAY_OR_ACT = "The clock has paused. You can play, act, or try again."
+PLAY_OR_ACT = "The clock has paused. You can play or act."
 
 _MOST_LINES = 2
 """The number of lines of *History* that tell the result of an attempt."""
@@ -23,7 +22,7 @@ _MOST_LINES = 2
 
 @attrs.frozen
 class AttemptFeedback:
-    """What an attempt has caused, and how to go on. ``retry`` is the way back, unless the student is on a good way."""
+    """What an attempt has caused, and how to go on. ``retry`` is the way back from a dead end."""
 
     advice: str
     retry: DeadEnd | None = None
@@ -43,34 +42,47 @@ def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | No
     """
     outlook = outlook or Outlook()
     session, step, dead_end = run.session, run.current, outlook.dead_end
-    if not step.current_tasks or step.open_measurements or outlook.needs_time:
+    if (
+        not step.current_tasks
+        or step.open_measurements
+        or (outlook.needs_time and not outlook.loss)
+    ):
         return None
     at = run.reveals.present
     actions = run.look_ahead.actions(step.position, at)
     if not (actions or dead_end):
         return None
-    retry: DeadEnd | None = dead_end or run.look_ahead.ways_back(step, at)[0]
+    retry = way_back(outlook)
     if actions and (result := StepTrial(session, at, step).result):
         return AttemptFeedback(result.sentence, retry, is_by_author=True)
     happened = history_since(session, max(actions, default=step.position.count))
     if actions and not happened and session.is_on_whiteboard:
         title = played_title(session.history, at.branch, max(actions), at.count)
         happened = f"{shown_text(title, session.moment)}."
-    if dead_end and dead_end.sentence:
-        advice = dead_end.sentence
+    rules = run.lesson.rules
+    is_lost = outlook.loss or (rules and run.observer.count_actions().obstacle(rules))
+    if is_lost or (dead_end and dead_end.sentence):
+        # After a loss, the result of the task says why.
+        advice = dead_end.sentence if dead_end and not is_lost else ""
     elif run.lesson.is_challenge:
-        advice = STILL_OPEN if session.is_on_whiteboard else PLAY_OR_ACT
+        advice = NEXT_MOVE if session.is_on_whiteboard else PLAY_OR_ACT
     elif not (actions and run.look_ahead.follows_solution(step, at)):
-        advice = ACT_NOW if outlook.is_urgent else STILL_OPEN
+        advice = ACT_NOW if outlook.is_urgent else GO_ON
         if session.is_on_whiteboard and not (dead_end or session.history.own_rules):
             # A way is known, or the search for one is still running.
-            advice, retry = NEXT_MOVE, None
+            advice = NEXT_MOVE
     elif dead_end:
         return AttemptFeedback(GO_ON, happened=happened)
     else:
         waits = AttemptFeedback(ACT_NOW if outlook.is_urgent else YOUR_TURN)
         return None if session.is_on_whiteboard else waits
     return AttemptFeedback(advice, retry, happened)
+
+
+def way_back(outlook: Outlook) -> DeadEnd | None:
+    """Return where *Try again* leads. A move that merely has not won yet needs no new attempt."""
+    dead_end = outlook.dead_end
+    return dead_end if dead_end and dead_end.sentence and not outlook.way else None
 
 
 def history_since(session: Session, first: int) -> str:

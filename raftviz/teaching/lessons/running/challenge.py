@@ -132,10 +132,10 @@ class ActionCount:
             return "You have changed the run before the start of the challenge. Undo this change."
         if self.forbidden_actions:
             words = " and ".join(action_names(self.forbidden_actions))
-            return f"Not allowed in this challenge: {words}. Go back in time, or restart the step."
+            return f"Not allowed in this challenge: {words}."
         if rules.most and self.acts > rules.most:
             most = counted(rules.most, rules.unit)
-            return f"You used more than {most}. Go back in time, or restart the step."
+            return f"You used more than {most}."
         return ""
 
 

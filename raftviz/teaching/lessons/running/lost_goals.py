@@ -18,6 +18,7 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower
 from raftviz.raft.variants import variant_named
+from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.requirements import Requirement, requirement_of
 from raftviz.teaching.lessons.running.obstacles import holds
 from raftviz.teaching.lessons.running.trials import Plan, action_of
@@ -36,9 +37,19 @@ _COUNTING_RULES = frozenset({
 _AT_MOST = "==", "<", "<="
 
 
-def why_impossible(conditions: Iterable[Condition], world: World, solution: Plan) -> str:
-    """Return a clause that says why one of the conditions can never hold, or "" if this is not proven."""
-    proofs = _Proofs(world, solution)
+def why_impossible(
+    conditions: Iterable[Condition],
+    world: World,
+    solution: Plan,
+    rules: ChallengeRules | None = None,
+) -> str:
+    """Return a clause that says why one of the conditions can never hold, or "" if this is not proven.
+
+    In a challenge, any route counts, so the proof must hold for each action that its ``rules`` allow.
+    """
+    kinds = [type(action) for action in map(action_of, solution) if action]
+    kinds += [kind for word, kind in acts.BY_WORD.items() if rules and rules.allows(word)]
+    proofs = _Proofs(world, kinds)
     reasons = (proofs.of(condition.tree) for condition in conditions if condition.tree)
     return next(filter(None, reasons), "")
 
@@ -46,12 +57,11 @@ def why_impossible(conditions: Iterable[Condition], world: World, solution: Plan
 class _Proofs:
     """Each method returns a clause that says why something can never become true, or ""."""
 
-    def __init__(self, world: World, solution: Plan) -> None:
-        planned = [*filter(None, map(action_of, solution))]
+    def __init__(self, world: World, kinds: Iterable[type[acts.Action]]) -> None:
         rules = {variant_named(bug).rule for bug in world.network.all_variants}
         self._world = world
         self._keeps_data = (
-            all(isinstance(action, _ORDINARY_ACTIONS) for action in planned)
+            all(issubclass(kind, _ORDINARY_ACTIONS) for kind in kinds)
             and rules <= _COUNTING_RULES
             and not world.network.is_overruled
         )
@@ -69,6 +79,8 @@ class _Proofs:
             activity = acts.BY_WORD[needed.arguments[0]].activity
             how_often = " so often" if needed.value else ""
             return f"you may not {activity}{how_often} in this task"
+        if needed.name == "connected" and self._is_exceeded(needed, part):
+            return "too many servers have exchanged messages"
         if not self._keeps_data:
             return ""
         needs_leader = Requirement("any_leader") in map(requirement_of, others)

@@ -15,10 +15,15 @@ from raftviz.teaching.lessons.running.challenge import ActionCount
 
 
 def score_words(
-    result: ActionCount, known: int, own_best: int, *, has_seen_solution: bool = False
+    result: ActionCount,
+    known: int,
+    own_best: int,
+    *,
+    has_seen_solution: bool = False,
+    unit: str = "move",
 ) -> tuple[str, str]:
     """Return a headline for a reached goal, and the counts to compare it with. A missing count is 0."""
-    moves = counted(result.acts, "move")
+    moves = counted(result.acts, unit)
     if result.by_lesson:
         return f"The solution has {moves}", "Now find your own solution."
     if has_seen_solution:

@@ -23,6 +23,7 @@ from raftviz.core.scenario.syntax_tree import (
 )
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.possible_moves import possible_moves
 from raftviz.core.sim.actions.types import (
     Action,
     Copy,
@@ -35,11 +36,13 @@ from raftviz.core.sim.actions.types import (
 )
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
+from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import is_in
 from raftviz.teaching.lessons.running.lost_goals import why_impossible
 from raftviz.teaching.lessons.running.obstacles import why_open
+from raftviz.teaching.lessons.running.standstill import completing_last_move, standing_still
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.teaching.lessons.running.trials import (
     WAITING_US,
@@ -51,12 +54,13 @@ from raftviz.teaching.lessons.running.trials import (
     word_of,
 )
 from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
+from raftviz.teaching.puzzles.move_count import count_moves, group_moves
 
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz tries only the most probable ones."""
 
 _MISSED = "This has not finished the task."
-_INCOMPLETE = "You can still finish the task with further actions, or try again."
+_INCOMPLETE = "You can still finish the task with further actions."
 _IMPOSSIBLE = "The task is now impossible: {}."
 
 
@@ -71,6 +75,7 @@ class DeadEnd:
     """Why the attempt misses. It is empty if a search has only run out, which proves nothing."""
     cursor: Cursor
     progress: StepProgress | None
+    is_proven: bool = False
 
 
 @attrs.frozen
@@ -91,6 +96,15 @@ class Outlook:
     """With the clock: statements that finish the tasks if waiting does not. Then ``dead_end`` is not final."""
     repairs: tuple[Action, ...] = ()
     """The actions of ``way`` that take back the student's faults."""
+    spent: str = ""
+    """If the allowed moves are used up and do not win: a sentence that says so."""
+
+    @property
+    def loss(self) -> str:
+        """Why the task is lost at ``stop_count``, or "" if it may still be won."""
+        if self.dead_end and self.dead_end.is_proven and not self.way:
+            return self.dead_end.sentence
+        return self.spent
 
 
 Looking = Generator[Outlook | None, None, Outlook]
@@ -102,6 +116,8 @@ class LookAhead:
 
     def __init__(self, session: Session, blocks: BlockRunner, lesson: model.Lesson) -> None:
         self._session, self._blocks, self._lesson = session, blocks, lesson
+        self.most_moves = lesson.rules.most if lesson.rules else 0
+        """The limit of a challenge or a puzzle, or 0."""
         self._ways = WayFinder(session)
         self._before: dict[int, tuple[Cursor, StepProgress]] = {}
         """The position and the progress before each action, by the number of the action's event."""
@@ -118,6 +134,32 @@ class LookAhead:
         return {
             at: event for at, event in events.items() if isinstance(event, Acted) and not event.note
         }
+
+    def move_starts(self, step: StepProgress, at: Cursor) -> list[int]:
+        """Return the number of the first event of each move. Where moves are not counted, each action is one."""
+        events = self.actions(step.student_start, at)
+        made = [event.act for event in events.values()]
+        counts = [self._count(made[:end]) for end in range(len(made) + 1)]
+        return [number for n, number in enumerate(events) if counts[n + 1] > counts[n]]
+
+    def _count(self, made: list[Action]) -> int:
+        if rules := self._lesson.rules:
+            return len(group_moves(made) if rules.counts_moves else made)
+        return count_moves(made) if self.most_moves else len(made)
+
+    def before_last_move(self, step: StepProgress, at: Cursor) -> DeadEnd | None:
+        """Return where *Undo* leads. It never takes back an answer or the lesson's preparation."""
+        if not (starts := self.move_starts(step, at)):
+            return None
+        cursor = Cursor(at.branch, starts[-1], at.branch[starts[-1]].time_us)
+        if cursor.count >= step.log.end.count:
+            return DeadEnd("", cursor, step)
+        for before in self._noted_before(cursor.count, step.student_start, at):
+            if before.start is step.start:
+                is_same = before.answers.keys() == step.answers.keys()
+                progress = attrs.evolve(before, wrong_tries=step.wrong_tries)
+                return DeadEnd("", cursor, progress) if is_same else None
+        return None
 
     def follows_solution(self, step: StepProgress, at: Cursor) -> bool:
         """Return whether the student's last action can be a part of the solution.
@@ -148,13 +190,56 @@ class LookAhead:
     def looking(self, step: StepProgress, at: Cursor, *, is_paused: bool = False) -> Looking:
         """Calculate the outlook at a position. Unless ``is_paused``, the last action plays its effects first."""
         tasks = [task for n, task in step.current_tasks.items() if n not in step.done_tasks]
-        # In a challenge, the time of each action is part of the puzzle.
-        is_free = self._lesson.is_challenge or self._session.history.own_rules
-        if not tasks or step.open_measurements or is_free:
+        if not tasks or step.open_measurements:
             return Outlook()
+        is_spent = 0 < self.most_moves <= len(self.move_starts(step, at))
+        if is_spent and (outlook := (yield from self._after_last_move(step, at))):
+            return outlook
+        if self._session.history.own_rules:
+            return Outlook()
+        if self._lesson.is_challenge:
+            return self._proven_outlook(step, at)
         if self._session.history.network_at(at.branch, at.count).is_whiteboard:
             return (yield from self._looking_for_moves(step, at))
         return (yield from self._looking_with_clock(step, at, is_paused=is_paused))
+
+    def _proven_outlook(self, step: StepProgress, at: Cursor) -> Outlook:
+        """In a challenge, the student chooses the route and the time of each action. So only a proof counts."""
+        trial = StepTrial(self._session, at, step)
+        if trial.world.network.is_whiteboard:
+            trial.finish_move()
+        conditions = [task.condition for task in trial.open.values()]
+        awaited = tuple(placed for action in step.waiting_actions for placed in action.statements)
+        if proof := why_impossible(conditions, trial.world, awaited, self._lesson.rules):
+            sentence = _IMPOSSIBLE.format(proof)
+            return Outlook(dead_end=DeadEnd(sentence, step.start, None, is_proven=True))
+        return Outlook()
+
+    def _after_last_move(
+        self, step: StepProgress, at: Cursor
+    ) -> Generator[None, None, Outlook | None]:
+        """Let the run go on until it wins or stands still. Return None if the last move may still win."""
+        rules, trial = self._lesson.rules, StepTrial(self._session, at, step)
+        unit = rules.unit if rules else "move"
+        made = [event.act for event in self.actions(step.student_start, at).values()]
+        if self._count(made) > self.most_moves:
+            return Outlook(spent=f"You used more than {counted(self.most_moves, unit)}.")
+        spent = f"You have no {unit} left, and the cluster has settled without reaching the goal."
+        if not trial.world.network.is_whiteboard:
+            conditions = [task.condition for task in trial.open.values()]
+            conditions += [action.when for action in step.waiting_actions if action.when]
+            if (count := (yield from standing_still(trial, conditions))) is None:
+                return Outlook(needs_time=True)
+            return Outlook(needs_time=True, stop_count=count, done_count=count, spent=spent)
+        trial.finish_move()
+        if not trial.open:
+            return None
+        if rules:  # The rest of a move can have mishaps, which no search tries.
+            moves = possible_moves(trial.world, trial.world.settings.options.machine)
+            may_win = any(self._count([*made, move]) == self.most_moves for move in moves)
+        else:
+            may_win = yield from completing_last_move(trial, made)
+        return None if may_win else Outlook(spent=spent)
 
     def _looking_with_clock(self, step: StepProgress, at: Cursor, *, is_paused: bool) -> Looking:
         rest = next(self._plans(step, at))
@@ -214,17 +299,23 @@ class LookAhead:
             cursor = Cursor(at.branch, number, at.branch.time_at(number))
             earlier = yield from self._ways.finding(before, cursor, explores=explores)
             if not isinstance(earlier, NoWay):
-                return DeadEnd(proven, cursor, before)
-        return DeadEnd(proven, step.start, None)
+                return DeadEnd(proven, cursor, before, bool(proven))
+        return DeadEnd(proven, step.start, None, bool(proven))
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
         """Return the progress before a move, which the student can make while the previous one plays."""
-        for count in range(number, step.position.count - 1, -1):
-            cursor, before = self._before.get(count, (None, step))
-            is_on_branch = cursor is not None and shared_events(cursor, at.branch) == count
-            if is_on_branch and before.position == step.position:
-                return before
-        return None
+        noted = self._noted_before(number, step.position, at)
+        return next((before for before in noted if before.position == step.position), None)
+
+    def _noted_before(self, number: int, since: Cursor, at: Cursor) -> Iterator[StepProgress]:
+        """Yield the progress before each action up to the event ``number``, the latest first."""
+        for count in sorted(self._before, reverse=True):
+            cursor, before = self._before[count]
+            if (
+                shared_events(since, at.branch) <= count <= number
+                and shared_events(cursor, at.branch) == count
+            ):
+                yield before
 
     def _judging(
         self, step: StepProgress, at: Cursor, rest: Plan, *, plays_on: bool
@@ -368,7 +459,7 @@ class LookAhead:
                     cause = why_open(task.condition, now.world, failed.world, solved.world)
                     break
         sentence = _IMPOSSIBLE.format(proof) if proof else f"{cause} {verdict}".strip()
-        return attrs.evolve(way, sentence=sentence)
+        return attrs.evolve(way, sentence=sentence, is_proven=bool(proof))
 
 
 def _is_part_of(move: Copy | Elect | ReachVoters, planned: Action) -> bool:

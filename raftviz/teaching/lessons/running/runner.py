@@ -284,13 +284,15 @@ class LessonRun:
         return start
 
     def undo(self, dead_end: DeadEnd) -> None:
-        """Continue on a new branch before an attempt that has missed. Its tasks are open again."""
+        """Continue before a move, or before an attempt that has missed. Its tasks are open again."""
         self.passages.close()
         if dead_end.progress is None:
             self.reset(is_exact=not self.lesson.candidates)
             return
         self.reveals.forget()
-        self.blocks.open_branch(dead_end.cursor, f"step {self.number + 1}, new attempt")
+        self.session.restore_cursor(dead_end.cursor)
+        if not self.session.can_extend_branch:
+            self.session.open_branch_without_undo(f"step {self.number + 1}, new attempt")
         self.steps[self.number] = attrs.evolve(dead_end.progress.copy(), hints=self.current.hints)
         self.observer.skip_events()
 

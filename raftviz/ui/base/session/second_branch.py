@@ -33,18 +33,18 @@ class Undoable(QUndoCommand):
 
     def __init__(self, edit: Edit) -> None:
         super().__init__(edit.title)
-        self._edit = edit
+        self.edit = edit
         self._is_done = True
 
     @guarded
     def undo(self) -> None:
         self._is_done = False
-        self._edit.undo()
+        self.edit.undo()
 
     @guarded
     def redo(self) -> None:
         if not self._is_done:
-            self._edit.redo()
+            self.edit.redo()
         self._is_done = True
 
 

@@ -205,6 +205,7 @@ QPushButton[link="true"][accent="true"] { color: $accent; font-weight: 600; }
 #folded-lines { border: none; border-bottom: 1px solid $edge; }
 #folded-lines QPushButton { color: $muted; background: transparent; border: 2px solid transparent;
     padding: 2px 0; text-align: left; }
+#folded-lines QPushButton[won="true"] { color: $good; }
 #folded-lines QPushButton:hover { color: $accent; }
 #folded-lines QPushButton:checked { color: $accent; background: $accent_soft; }
 #folded-lines QPushButton:focus { border-color: $accent; }

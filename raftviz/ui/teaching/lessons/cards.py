@@ -15,7 +15,6 @@ from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
-from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
@@ -186,8 +185,15 @@ class TaskCard(StepCard):
             label.setText(text())
             label.setVisible(bool(label.text()))
 
-    def add_task(self, task: Task | PlayedAction, lessons: LessonController, *, done: bool) -> None:
-        """Add a task at the bottom."""
+    def add_task(
+        self,
+        task: Task | PlayedAction,
+        lessons: LessonController,
+        *,
+        done: bool,
+        only_watches: bool = False,
+    ) -> None:
+        """Add a task at the bottom. If the student only watches, it is plain text without a mark."""
         self.is_finished &= done
         mark = QLabel()
         mark.setObjectName(MARK)
@@ -196,11 +202,13 @@ class TaskCard(StepCard):
         # The pointers of a task name what was drawn before it.
         sentence = task.sentence if done else task.linked_text or task.sentence
         # Thinner letters can need fewer lines, which would move the sliders below them.
-        bold = not done or isinstance(task, SliderTask)
+        bold = not (done or only_watches) or isinstance(task, SliderTask)
         scale = self._scale if bold else min(self._scale, PROSE_SCALE)
         words = sentence_label(sentence, lessons, self._theme, scale=scale, bold=bold)
         mark.setFixedSize(_MARK_PX, max(_MARK_PX, words.fontMetrics().height()))
         self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
+        if only_watches:
+            mark.hide()
 
 
 class CodeComparison(QLabel):
@@ -242,7 +250,7 @@ class RulesCard(StepCard):
         )
         for word, actions in (("Allowed", rules.allowed), ("Forbidden", rules.forbidden)):
             about += f" {word} actions: {', '.join(action_names(actions))}." if actions else ""
-        about += " You can go back in time and try again. Only actions on the current branch count."
+        about += " An action that you undo does not count."
         super().__init__("Rules", text_label(native_keys(about)))
 
 
@@ -252,43 +260,13 @@ class ActionCounter(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.count = text_label(tone="strong")
-        self.hindrance = text_label(tone="accent")
-        column_layout(self, self.count, self.hindrance, margins=0, spacing=2)
+        column_layout(self, self.count, margins=0, spacing=2)
 
     def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
         """Show how many actions the student has performed so far, and in the best solution."""
         of = f" of at most {rules.most}" if rules.most else ""
         record = f" Your best solution: {counted(best, rules.unit)}." if best else ""
         self.count.setText(f"{rules.unit.capitalize()}s: {account.acts}{of}.{record}")
-        hindrance = account.obstacle(rules)
-        self.hindrance.setText(hindrance)
-        self.hindrance.setVisible(bool(hindrance))
-
-
-class MetCard(StepCard):
-    """Shows that the student reached the goal of a challenge, and how many actions were needed."""
-
-    def __init__(self, run: LessonRun, best: int, lessons: LessonController) -> None:
-        result = run.observer.challenge_result
-        assert result is not None
-        assert run.lesson.rules is not None
-        unit = run.lesson.rules.unit
-        actions = counted(result.acts, unit)
-        if result.by_lesson:
-            words = f"The lesson's solution reached the goal with {actions}. Now find your own solution."
-        else:
-            words = f"You reached the goal with {actions}."
-            if best >= result.acts:
-                words += " This is your best solution."
-            elif best:
-                words += f" Your best solution has {counted(best, unit)}."
-        super().__init__("Goal reached", asks=True)
-        self.words = text_label(native_keys(words), scale=TASK_SCALE)
-        again = push_button("Try again", lessons.steps.reset)
-        replay = partial(lessons.progress.replay, run.lesson)
-        self.replay = push_button("Replay my best solution", replay)
-        self.add(self.words, row_layout(None, again, self.replay, None))
-        self.replay.setVisible(best > 0)
 
 
 class WritingCard(StepCard):

@@ -20,6 +20,7 @@ from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
 from raftviz.ui.teaching.lessons.lesson_sequence import LessonSeries
 from raftviz.ui.teaching.lessons.links import follow_link
+from raftviz.ui.teaching.lessons.move_undo import MoveUndo
 from raftviz.ui.teaching.lessons.polls.audience import Audience
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.session_follower import SessionFollower
@@ -62,6 +63,7 @@ class LessonController(QObject):
         self.active = active = ActiveLesson(context, self.progress, self)
         self.follower = SessionFollower(context.session, active)
         self.tasks = TaskWatcher(context.session, active, lambda: self.is_homework)
+        self.moves = MoveUndo(context.session, active)
         self.reloader = FileReloader(active)
         self.side_trips = SideTrips(context, active)
         self.steps = StepController(context, active, self.progress, self.side_trips)
@@ -166,7 +168,9 @@ class LessonController(QObject):
         run, item = self.run, self.homework_item
         if run is None or not run.is_finished or run.is_slide or self._is_practice:
             return False
-        return item is None or (self.ends_homework and (item.has_recap or run.lesson.is_challenge))
+        if run.lesson.is_challenge:  # Its result stands below its task.
+            return False
+        return item is None or (self.ends_homework and item.has_recap)
 
     @property
     def is_closing(self) -> bool:

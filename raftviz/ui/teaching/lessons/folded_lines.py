@@ -7,6 +7,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.passages import folded_line
 from raftviz.teaching.lessons.running.passage_texts import PassageText
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.task_result import is_won, only_plays
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.widgets.buttons import WrappingButton
@@ -22,12 +23,14 @@ class FoldedLine(WrappingButton):
 
     def __init__(self, text: PassageText, run: LessonRun, lessons: LessonController) -> None:
         words = native_keys(folded_line(map(run.current.block_at, text.blocks)))
-        mark = "✓" if text.is_result else "↶"
+        is_watched = only_plays(run.current, run.current.block_at(text.blocks[0]))
+        mark = "✓" if text.is_result and not is_watched else "↶"
         if (answer := run.current.answers.get(text.blocks[0])) and not answer.is_right:
             is_guess = answer.question.is_guess and not lessons.is_homework
             mark = "✗" if answer.is_scored and not is_guess else "↶"
         super().__init__(f"{mark}  {words}")
         self.passage_text = text
+        self.setProperty("won", is_won(run.current, text.blocks[0]))
         self.setFont(changed_font(self.font(), READING_SCALE))
         self.setAccessibleName(f"{_MEANINGS[mark]}: {words}")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)

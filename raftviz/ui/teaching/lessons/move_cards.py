@@ -1,18 +1,15 @@
-"""The cards of a challenge that counts moves: its wrong rule, the student's moves, and their count."""
+"""The cards of a challenge that counts moves: its wrong rule and the student's moves."""
 
 import re
 from html import escape
 
 from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.progress.work_recorder import has_seen_solution
-from raftviz.teaching.lessons.running.challenge import best_known
-from raftviz.teaching.lessons.running.move_list import move_sentences, score_words
+from raftviz.teaching.lessons.running.move_list import move_sentences
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons.cards import StepCard, explanation_label
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -54,26 +51,3 @@ class MovesCard(StepCard):
         )
         set_html(self.lines, f'<table cellspacing="2">{rows}</table>')
         self.lines.setVisible(bool(sentences))
-
-
-class ScoreCard(StepCard):
-    """Compares the number of moves that have reached the goal with the best known one."""
-
-    def __init__(self, run: LessonRun, store: ProgressStore) -> None:
-        super().__init__("")
-        self.setAccessibleName("Result")
-        self.remove_box()
-        self.column.setSpacing(2)
-        result = run.observer.challenge_result
-        assert result is not None
-        headline, counts = score_words(
-            result,
-            best_known(run.lesson),
-            store.standing(run.lesson.ids).best,
-            has_seen_solution=has_seen_solution(store, run.lesson),
-        )
-        tone = "" if result.by_lesson else "good"
-        self.add(
-            text_label(headline, scale=TASK_SCALE, bold=True, tone=tone),
-            text_label(counts, scale=READING_SCALE, tone=tone),
-        )

@@ -77,7 +77,7 @@ class LessonPanel(View):
         self._page = StepPage(lessons, context.session)
         self.empty = text_label("No lesson is open. Choose one from the course.", tone="muted")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
-        self.buttons = StepButtons(context.actions, self._go_on)
+        self.buttons = StepButtons(context.actions, self._go_on, lessons.moves.undo)
         back = self.all_lessons, 0, Qt.AlignmentFlag.AlignLeft
         top = row_layout(None, back, (self._part, 1), self.hide_tools, margins=0, spacing=8)
         steps = row_layout(None, (self._segments, 1), self.start_again, margins=0, spacing=2)
@@ -197,8 +197,8 @@ class LessonPanel(View):
             *(*self._links, self.all_lessons, self.hide_tools, self._segments, self.start_again),
             *(self._page, *(tab_stops(page) if page else ()), self.leave),
             *(self.sentence.retry, self.sentence.why),
-            *(buttons.on, buttons.back, buttons.hint, buttons.show_me, buttons.restart),
-            buttons.later,
+            *(buttons.on, buttons.back, buttons.undo, buttons.restart),
+            *(buttons.hint, buttons.show_me, buttons.later),
         )
         for first, second in pairwise(
             widget for widget in order if widget.window() is self.window()
@@ -222,6 +222,8 @@ class LessonPanel(View):
         """Return the first answer of the open question, the main button, or the tool for the task."""
         card = self._page.pinned
         wanted = [*(tab_stops(card) if card else ()), self.sentence.retry, self.buttons.on]
+        if self.lessons.tasks.result.state == "lost":
+            wanted.append(self.buttons.undo)
         if self.lessons.side_trips.review:
             wanted[:0] = (story.main for story in self._page.findChildren(ConsequenceView))
         if isinstance(card, cards.TaskCard):
@@ -316,10 +318,15 @@ class LessonPanel(View):
 
     def _show_outlook(self) -> None:
         tasks, run = self.lessons.tasks, self.lessons.run
+        can_undo = self.lessons.moves.can_undo
+        if self.buttons.undo.hasFocus() and not can_undo:
+            self._page.setFocus()
+        self.buttons.undo.setEnabled(can_undo)
         outlook = (
             self._play_text,
             run.folding if run and not run.is_slide else None,
             tasks.hints,
+            tasks.result,
             self._page.widgets.task_note,
         )
         if outlook != self._outlook:

@@ -85,7 +85,7 @@ class ResultLine(QFrame):
             set_style_property(self.label, "harm", headline.is_violation)
         self.retry.setVisible(bool(feedback and feedback.retry))
         self.why.setVisible(offers_why)
-        self.setVisible(bool(text))
+        self.setVisible(bool(text) or not self.retry.isHidden())
 
     def _result(self, run: LessonRun, point: StagePoint) -> Headline:
         controller = self._controller

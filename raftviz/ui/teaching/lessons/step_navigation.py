@@ -14,8 +14,10 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QGridLayout, QProgressBar, QPushButton, QWidget
 
+from raftviz.teaching.lessons.blocks import MeasurementTask
 from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -37,7 +39,9 @@ class StepButtons(QWidget):
     “Back” and “Next” are always in the last row, so they stay at the same place.
     """
 
-    def __init__(self, actions: Mapping[str, QAction], go_on: Callable[[], None]) -> None:
+    def __init__(
+        self, actions: Mapping[str, QAction], go_on: Callable[[], None], undo: Callable[[], None]
+    ) -> None:
         super().__init__()
 
         def link(text: str, command: str) -> QPushButton:
@@ -45,6 +49,7 @@ class StepButtons(QWidget):
             return link_button(text, action.trigger, tip=action.statusTip())
 
         self.back = push_button("Back", actions["lesson-back"].trigger)
+        self.undo = link_button("Undo", undo, tip="Take back your last move.")
         self.hint = link("Hint", "lesson-hint")
         self.show_me = link("Show me", "lesson-show")
         self.restart = link("Restart step", "lesson-reset")
@@ -53,7 +58,7 @@ class StepButtons(QWidget):
         self.on.setProperty("primary", "true")
         self._on_text = "Next"
         self._help = QWidget()
-        links = self.hint, self.show_me, self.restart, self.later
+        links = self.undo, self.restart, self.hint, self.show_me, self.later
         row_layout(self._help, *links, margins=0, spacing=2)
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 4, 8, 0)
@@ -61,8 +66,7 @@ class StepButtons(QWidget):
         self._grid.setColumnStretch(1, 1)
         self._grid.addWidget(self.back, 1, 0)
         self._grid.addWidget(self.on, 1, 2)
-        self._is_narrow = False
-        self._place_help()
+        self._place_help(is_narrow=False)
 
     def show_step(
         self,
@@ -87,7 +91,7 @@ class StepButtons(QWidget):
         step = run.current
         self.back.setEnabled(run.number > 0 or is_closing)
         self._help.setHidden(is_closing)
-        self.back.setHidden(bool(series))
+        self.back.setHidden(bool(series) or run.lesson.is_challenge)
         self.on.setEnabled(step.is_done or bool(play))
         has_moves = run.session.is_on_whiteboard and bool(step.step.tasks) and not series
         has_help = bool(step.current_tasks) or not follows_page
@@ -96,6 +100,15 @@ class StepButtons(QWidget):
         works = bool(step.step.tasks or (step.step.predictions and not series))
         self.show_me.setVisible(works and not (run.lesson.is_test or follows_page))
         self.restart.setVisible(works and has_help)
+        self.restart.setText("Start again" if run.lesson.is_challenge or series else "Restart step")
+        self.undo.setVisible(
+            any(
+                not (isinstance(task, MeasurementTask) or only_plays(step, task))
+                for task in step.step.tasks
+            )
+        )
+        if run.lesson.is_challenge and step.is_done:
+            self.hint.hide()
         self.later.setVisible(can_put_off and step.question is not None)
         self._on_text = "Next"
         if play or series:
@@ -127,7 +140,8 @@ class StepButtons(QWidget):
 
     def _arrange(self) -> None:
         metrics = self.on.fontMetrics()
-        room = self.contentsRect().width() - self.back.sizeHint().width() - _SPACING - 8
+        back = 0 if self.back.isHidden() else self.back.sizeHint().width()
+        room = self.contentsRect().width() - back - _SPACING - 8
         on = metrics.horizontalAdvance(self._on_text) + BUTTON_PADDING_PX
         text = metrics.elidedText(
             self._on_text, Qt.TextElideMode.ElideRight, max(0, room - BUTTON_PADDING_PX)
@@ -135,14 +149,13 @@ class StepButtons(QWidget):
         self.on.setText(literal(text))
         self.on.setAccessibleName(self._on_text)
         is_narrow = on + _SPACING + self._help.sizeHint().width() > room
-        if is_narrow is not self._is_narrow:
-            self._is_narrow = is_narrow
-            self._grid.removeWidget(self._help)
-            self._place_help()
+        self._grid.removeWidget(self._help)
+        self._place_help(is_narrow=is_narrow)
 
-    def _place_help(self) -> None:
-        place = (0, 0, 1, 3) if self._is_narrow else (1, 1, 1, 1)
-        self._grid.addWidget(self._help, *place, Qt.AlignmentFlag.AlignHCenter)
+    def _place_help(self, *, is_narrow: bool) -> None:
+        place = (0, 0, 1, 3) if is_narrow else (1, 1, 1, 1)
+        side = Qt.AlignmentFlag.AlignLeft if self.back.isHidden() else Qt.AlignmentFlag.AlignHCenter
+        self._grid.addWidget(self._help, *place, side)
 
 
 def _text_for(following: CourseItem | None) -> str:

@@ -23,6 +23,7 @@ from raftviz.ui.teaching.lessons.move_cards import ScoreCard
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
+from raftviz.ui.teaching.lessons.result_card import ResultCard
 from raftviz.ui.teaching.lessons.scrolling import StepArea, next_to_do
 from raftviz.ui.teaching.lessons.slide_column import ColumnSizes, SlideColumn, shared_sizes
 from raftviz.ui.teaching.lessons.step_widgets import EVENT_LABEL, StepWidgets
@@ -86,8 +87,11 @@ class StepPage(StepArea):
         if same_step and folding == before:
             page.adjustSize()
             self.verticalScrollBar().setValue(at)
+        shows_hint = same_step and run.current.hints > self._hints
         self._scroll_to_notice(run, widgets, same_step=same_step)
         self.pin(next_to_do(widgets))
+        if (result := page.findChild(ResultCard)) and not shows_hint:
+            self.scroll_to(result)
         if run.current.is_done and (proof := page.findChild(ProofCard)):
             self.keep_end_in_view(proof)
         if score := page.findChild(ScoreCard):
@@ -126,6 +130,7 @@ class StepPage(StepArea):
             self._lessons.side_trips.is_away,
             run.reveals.approached is None,
             self.widgets.task_note,
+            self._lessons.tasks.result,
             run.progress.poll.first,
             self._lessons.audience.votes_elsewhere,
             self._lessons.audience.polling,

@@ -27,6 +27,7 @@ from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.teaching.lessons.step_needs import suspect_rules
 from raftviz.ui.base.qt.announcements import UNSPOKEN
@@ -48,12 +49,13 @@ from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
-from raftviz.ui.teaching.lessons.move_cards import MovesCard, ScoreCard, WrongRuleCard
+from raftviz.ui.teaching.lessons.move_cards import MovesCard, WrongRuleCard
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
 from raftviz.ui.teaching.lessons.raft_cards import AgainstRaftCard, raft_offers
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
+from raftviz.ui.teaching.lessons.result_card import result_card
 from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 
 RETURNED = "The cluster was reset for this part, so it can differ from how you left it."
@@ -165,7 +167,7 @@ class StepWidgets:
                 continue
             if isinstance(block, PlayedAction):
                 card = self._card_for("Watch", widgets)
-                card.add_task(block, self._lessons, done=at not in folding.work)
+                card.add_task(block, self._lessons, done=at not in folding.work, only_watches=True)
             elif isinstance(block, Task):
                 self._add_task(block, at, run, self._card_for("Try it", widgets))
             elif isinstance(block, Prose) and is_narration(block):
@@ -188,7 +190,12 @@ class StepWidgets:
                 yield FoldedLines(title, texts, run, self._lessons)
 
     def _add_task(self, task: Task, at: int, run: LessonRun, card: cards.TaskCard) -> None:
-        card.add_task(task, self._lessons, done=at in run.current.done_tasks)
+        card.add_task(
+            task,
+            self._lessons,
+            done=at in run.current.done_tasks,
+            only_watches=only_plays(run.current, task),
+        )
         card.add_stopwatch(partial(stopwatch_text, run.current, at, run.session))
         if isinstance(task, SliderTask) and run.current.study:
             card.add(8, self.new_sliders())
@@ -245,14 +252,16 @@ class StepWidgets:
         return [*widgets, *self._footnotes(run)]
 
     def _add_move_cards(self, run: LessonRun, widgets: list[QWidget]) -> None:
-        """Put the wrong rule at the top, and the moves with their count below the task."""
-        if not run.lesson.counts_moves:
-            return
-        added: list[QWidget] = [MovesCard(run, self._session)]
-        if run.is_finished and run.observer.challenge_result:
-            added.append(ScoreCard(run, self._lessons.progress.store))
-        tasks = (at for at, card in enumerate(widgets, 1) if isinstance(card, cards.TaskCard))
-        below = max(tasks, default=len(widgets))
+        """Put the wrong rule at the top, and the moves with their result below the task."""
+        added: list[QWidget] = [MovesCard(run, self._session)] if run.lesson.counts_moves else []
+        if result := result_card(run, self._lessons):
+            added.append(result)
+        tasks = (
+            at
+            for at, card in enumerate(widgets, 1)
+            if isinstance(card, cards.TaskCard | FoldedLines)
+        )
+        below = max(tasks, default=0)
         widgets[below:below] = added
         if rule := run.lesson.wrong_rule:
             widgets.insert(0, WrongRuleCard(rule, self._lessons, self.theme))
@@ -311,10 +320,7 @@ class StepWidgets:
         return [card]
 
     def _result(self, run: LessonRun) -> cards.StepCard:
-        """Return the result of a challenge or a test, or the topics and the mistakes of a lesson."""
-        if run.lesson.is_challenge:
-            best = self._lessons.progress.store.standing(run.lesson.ids).best
-            return cards.MetCard(run, best, self._lessons)
+        """Return the result of a test, or the topics and the mistakes of a lesson."""
         answers = self._lessons.progress.answers(run)
         if answers and (result := result_of_test(run.lesson, answers)):
             return cards.StepCard("", self._prose(result, run))

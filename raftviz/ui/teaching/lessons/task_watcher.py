@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.hints import OfferedHint
     from raftviz.teaching.lessons.running.outlook import Looking, Outlook
     from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.running.task_result import TaskResult
 
 _UNJUDGED_EVENTS = 5
 """During playback, the outlook is calculated again after this number of events."""
@@ -26,7 +27,7 @@ class TaskWatcher(QObject):
     """After each action, finished task and pause, simulates ahead while the window has nothing else to do."""
 
     changed = Signal()
-    """Emitted when ``can_play``, ``feedback`` or ``hints`` may have changed."""
+    """Emitted when ``can_play``, ``result``, ``feedback`` or ``hints`` may have changed."""
     hint_shown = Signal()
     """Emitted when another hint has become visible."""
 
@@ -69,6 +70,14 @@ class TaskWatcher(QObject):
         return self._looking is not None
 
     @property
+    def result(self) -> "TaskResult":
+        """Whether the student's task is open, won or lost."""
+        from raftviz.teaching.lessons.running import task_result  # noqa: PLC0415 - slow to import
+
+        run = self._run
+        return task_result.task_result(run, self._outlook) if run else task_result.TaskResult()
+
+    @property
     def feedback(self) -> "AttemptFeedback | None":
         """What has come of the student's attempt. It waits until the picture shows this result."""
         from raftviz.teaching.lessons.running import attempts  # noqa: PLC0415 - slow to import
@@ -84,7 +93,9 @@ class TaskWatcher(QObject):
         elif self.is_playing:
             # If the student lets the clock run, no pause will come.
             dead_end = None if session.pauses_after else outlook.dead_end
-            return attempts.AttemptFeedback(dead_end.sentence, dead_end) if dead_end else None
+            if dead_end is None or outlook.loss:
+                return None
+            return attempts.AttemptFeedback(dead_end.sentence, attempts.way_back(outlook))
         key = session.branch, session.count, self._progress, outlook
         if key != self._feedback[0]:
             self._feedback = key, attempts.feedback_of(run, outlook)
@@ -127,7 +138,7 @@ class TaskWatcher(QObject):
             return False
         if run.current.action_to_play is not None or run.reveals.plays_action:
             return True
-        if run.current.is_done:
+        if run.current.is_done or self.result.state == "lost":
             return False
         is_shown = run.is_demonstrating or run.current.hidden_answer is not None
         return is_shown or bool(self._outlook and self._outlook.needs_time)

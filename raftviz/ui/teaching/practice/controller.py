@@ -133,6 +133,8 @@ class PracticeController(QObject):
             text = round_lesson(drawn, TOPICS[drawn.topic].title)
         self._opened = self._unanswered = drawn
         self._start_lesson(text)
+        if isinstance(drawn, Puzzle) and (run := self._lessons.run):
+            run.look_ahead.most_moves = len(drawn.solution)
         self._draw_next()
 
     def _open_example(self) -> None:

@@ -82,10 +82,10 @@ def test_a_move_that_leaves_a_way_is_no_failed_attempt():
     )
 
 
-def test_another_move_can_be_tried_again_if_no_way_is_found(monkeypatch):
+def test_a_search_that_runs_out_asks_for_no_new_attempt(monkeypatch):
     monkeypatch.setattr("raftviz.teaching.lessons.running.move_search.MOST_EVENTS", 0)
     text = LOSE.replace("any_leader and", "S2.last_log_index == 3 and")
-    assert attempt(text, Crash(5), BOARD)[1].retry
+    assert attempt(text, Crash(5), BOARD)[1].retry is None
 
 
 def test_a_move_gets_its_words_before_the_search_has_ended():

@@ -13,7 +13,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.ui.stage.ring.dialogs import ActPrompt
-from raftviz.ui.teaching.lessons.cards import ActionCounter, MetCard
+from raftviz.ui.teaching.lessons.cards import ActionCounter
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.teaching.lessons.sample_lessons import shipped_ids
 from tests.ui.user import Person, SharedWindow
@@ -88,10 +88,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     assert "2" in account(person).count.text()
     type_action(person, "request x=1")
     wait(person)
-    click(place(person).buttons.on)
-    card = place(person).findChild(MetCard)
-    assert card is not None
-    assert "3 actions" in card.words.text()
+    assert "Solved in 3 actions" in words(person)
     assert best(person, "three-of-five") == 3
     assert place(person).buttons.on.accessibleName() == "Next challenge ›"
     person.press("Ctrl+Shift+R")
@@ -116,10 +113,9 @@ def test_the_message_about_a_forbidden_action_disappears_before_the_action(
     start_challenge(person, "leaderless")
     assert "drop" in words(person)
     person.window.controller.dispatch(Crash(1))  # Only *Type an action* can do this.
-    assert "crash" in account(person).hindrance.text()
-    assert account(person).hindrance.isVisible()
+    assert "Not allowed in this challenge: crash" in words(person)
     person.press("Alt+Shift+Left")
-    assert not account(person).hindrance.isVisible()
+    assert "Not allowed" not in words(person)
 
 
 def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -> None:
@@ -128,7 +124,7 @@ def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -
     assert person.session.moment.state.hosts[1].status.value == "crashed"
     person.press("Alt+Shift+Right")
     assert person.session.moment.state.hosts[1].is_up
-    assert not person.window.lessons.can_finish
+    assert not person.window.lessons.run.is_finished
     person.press("Space")
     person.wait(60, frames=600)
     run = person.window.lessons.run

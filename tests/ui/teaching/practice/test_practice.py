@@ -216,7 +216,10 @@ def test_the_task_says_that_its_moves_are_spent_until_a_restart(
 ) -> None:
     open_round(person, qtbot, person.home("practice")[f"puzzle/{LOSE}"])
     make_moves(person, "elect S3 with S4 S5", "copy S3 -> S4")
-    assert "2 of 2. You can go on" in task_text(person)
+    assert "2 of 2." in task_text(person)
+    make_moves(person, "crash S1")
+    person.window.lessons.tasks.finish_looking()
+    assert person.window.lessons.tasks.result.sentence == "You used more than 2 moves."
     person.window.lessons.steps.reset()
     assert task_text(person).endswith("0 of 2.")
 

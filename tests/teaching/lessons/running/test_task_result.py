@@ -1,0 +1,92 @@
+"""A task is open, won or lost, and it is never lost while it can still be won."""
+
+from itertools import combinations
+
+import pytest
+
+from raftviz.core.sim.actions.types import Copy, Crash, Elect, Partition, Restart
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.task_result import TaskResult, task_result
+from raftviz.teaching.lessons.running.trials import solution_of
+from tests.course import shipped_lessons
+from tests.teaching.lessons.running import wanderer
+from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
+from tests.teaching.lessons.running.wanderer import make_move, outlook_of
+from tests.teaching.lessons.sample_lessons import FIVE, start_lesson
+
+pytestmark = pytest.mark.slow
+
+CHALLENGES = [found.lesson for found in shipped_lessons() if found.lesson.is_challenge]
+
+
+def challenge(goal, rules, head=FIVE):
+    text = f"\n# Goal\n\n```{{until}} Reach the goal.\n{goal}\n```\n"
+    return start_lesson(text, head.replace("---\n", f"---\nchallenge: true\n{rules}\n", 1))
+
+
+def result_after(run, *moves):
+    for move in moves:
+        make_move(run, move)
+    return task_result(run, outlook_of(run))
+
+
+@pytest.mark.parametrize("lesson", CHALLENGES, ids=lambda lesson: lesson.name)
+def test_no_position_of_a_solution_is_lost(lesson, monkeypatch):
+    def checked_move(run, move):
+        make_move(run, move)
+        assert not outlook_of(run).loss
+
+    monkeypatch.setattr(wanderer, "make_move", checked_move)
+    run = LessonRun(lesson)
+    wanderer.follow_way(run, solution_of(run.current))
+    assert result_after(run).state == "won"
+
+
+@pytest.mark.parametrize("servers", [*combinations(range(1, 6), 3)], ids=str)
+def test_the_result_comes_only_after_the_run_has_gone_on(servers):
+    run = LessonRun(read_file(find_lesson("repair")))
+    assert result_after(run, *map(Restart, servers)).state == "open"
+    outlook = outlook_of(run)
+    wanderer.wait(run, 10_000_000)
+    assert task_result(run, outlook).state == ("won" if servers == (1, 2, 3) else "lost")
+
+
+@pytest.mark.parametrize("goal", ["time_since(partition) >= 9000", "time - 9000 > 0", "term >= 40"])
+def test_a_goal_that_only_needs_a_long_time_is_not_lost(goal):
+    run = challenge(goal, "acts: 1")
+    make_move(run, Partition(((5,),)))
+    assert not outlook_of(run).loss
+
+
+def test_the_endless_elections_of_a_minority_do_not_delay_a_loss():
+    run = challenge("leader == S5", "acts: 1")
+    make_move(run, Partition(((5,),)))
+    assert "no action left" in outlook_of(run).loss
+
+
+@pytest.mark.parametrize(("rules", "state"), [("allow: [copy, elect]", "lost"), ("", "open")])
+def test_a_proof_must_hold_for_all_allowed_actions(rules, state):
+    run = challenge('any_leader and not has(leader, "x=1")', rules, BOARD)
+    assert result_after(run, Copy(1, (2, 3))).state == state
+
+
+def test_a_lesson_says_why_its_task_is_lost():
+    assert result_after(start_lesson(LOSE, BOARD), Copy(1, (2, 3))) == TaskResult(
+        "lost", "The task is now impossible: no server without x=1 can win any more."
+    )
+
+
+@pytest.mark.parametrize(("move", "state"), [(Elect(2, (3,)), "open"), (Crash(5), "lost")])
+def test_the_last_move_is_open_while_its_votes_can_win(move, state):
+    puzzle = start_lesson(LOSE, BOARD)
+    puzzle.look_ahead.most_moves = 1
+    for run in (puzzle, challenge("leader == S2", "acts: 1\nmoves: [elect, crash]", BOARD)):
+        assert result_after(run, move).state == state
+
+
+def test_waiting_is_no_win():
+    text = "\n# A\n\n```{until} Wait.\ntime > 500\n```\n\n```{solution}\nrun 1s\n```\n"
+    run = start_lesson(text, FIVE)
+    wanderer.wait(run, 1_000_000)
+    assert (run.current.is_done, result_after(run)) == (True, TaskResult())
