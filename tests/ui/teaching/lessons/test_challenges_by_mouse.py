@@ -1,0 +1,80 @@
+"""The challenges that count moves can be won by clicking the cards and their menus."""
+
+import pytest
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.moves import move_words
+from raftviz.core.offers.offer import leaves
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.ui.stage.model.cards.offers import BoardCommand
+from tests.teaching.lessons.challenge_variations import CHALLENGES, solution_clicks
+from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
+from tests.ui.teaching.lessons.student import Student
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+def has_title(entry, title):
+    menu = entry.menu()
+    return any(has_title(sub, title) for sub in menu.actions()) if menu else entry.text() == title
+
+
+def click_in_menu(qtbot, menu, title):
+    entry = next(entry for entry in menu.actions() if has_title(entry, title))
+    submenu = entry.menu()
+    QTest.mouseClick(menu, LEFT, pos=menu.actionGeometry(entry).center())
+    if submenu:
+        qtbot.waitUntil(submenu.isVisible)
+        click_in_menu(qtbot, submenu, title)
+
+
+def click_move(qtbot, person, move):
+    """Click the button of a move. If no card has one, choose the move in the menu of a card."""
+    logs, moment = person.window.logs, person.session.moment
+
+    def is_wanted(other):
+        return isinstance(other, Action) and move_words(other, moment) == move_words(move, moment)
+
+    buttons = logs.moves.offers.all
+    if button := next((button for button in buttons if is_wanted(button.move)), None):
+        QTest.mouseClick(logs.viewport(), LEFT, pos=middle(button.box))
+        return
+    button, title = next(
+        (button, offer.title)
+        for button in buttons
+        if button.move is BoardCommand.MENU
+        for offer in leaves(offers_for(moment, PickedServer(button.server)))
+        if is_wanted(offer.action)
+    )
+    QTest.mouseClick(logs.viewport(), LEFT, pos=middle(button.box))
+    click_in_menu(qtbot, QApplication.activePopupWidget(), title)
+
+
+def finish_move(person):
+    """Click “Skip”, because drawing each frame of the animations takes long."""
+    logs = person.window.logs
+    person.wait(0.01, frames=1)
+    for button in logs.moves.offers.all:
+        if button.move is BoardCommand.SKIP:
+            QTest.mouseClick(logs.viewport(), LEFT, pos=middle(button.box))
+    person.wait(0.5, frames=2)
+
+
+@pytest.mark.parametrize("challenge", CHALLENGES, ids=lambda lesson: lesson.name)
+def test_the_solution_wins_by_clicks_in_its_stated_count(qtbot, shared_window, challenge):
+    person = shared_window.open(Session.of_settings(Settings()))
+    run = Student(person, challenge.name).run
+    person.wait(1, frames=1)
+    for move in solution_clicks(run):
+        if not run.current.is_done:
+            click_move(qtbot, person, move)
+            finish_move(person)
+    assert run.current.is_done
+    store = person.window.lessons.progress.store
+    assert store.standing(challenge.ids).best == best_known(challenge)
