@@ -30,7 +30,7 @@ INDENT = 0.6
 TEXT_LINE = 1.25
 """The height of a line of text."""
 
-MENU_BUTTON, MISHAP_ARROW = 1.6, 1.4
+MENU_BUTTON, MISHAP_ARROW = 1.6, 1.25
 """The width of the button that opens all moves of a row."""
 
 _TWO_LINKS = 50

@@ -23,7 +23,6 @@ from raftviz.ui.stage.logs.grid import (
     INDENT,
     MARGIN,
     MENU_BUTTON,
-    MISHAP_ARROW,
     ONE_LINE_BELOW,
     SLIDE_CARDS,
     TEXT_LINE,
@@ -343,8 +342,7 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
     has_buttons = room.has_menus and room.width >= _NARROW_ROOM * size
-    buttons = _HEAD + MISHAP_ARROW if room.has_mishaps else _HEAD
-    wide = max(buttons if has_buttons else _PLAIN_HEAD, room.least_head)
+    wide = max(_HEAD if has_buttons else _PLAIN_HEAD, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 

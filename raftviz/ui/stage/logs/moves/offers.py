@@ -28,6 +28,9 @@ from raftviz.ui.stage.model.cards.table import LogsTable
 _BUTTONS = (4.1, 5.9, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
 
+_BUTTONS_WITH_ARROW = (3.3, 7.0, 1.5)
+"""The widths in the row of a leader, whose first button is never the longer “Restart”."""
+
 
 @attrs.frozen
 class MoveOffer:
@@ -63,9 +66,8 @@ class MoveOffers:
     def __init__(self, offers: Sequence[CardOffer], table: LogsTable, grid: LogGrid) -> None:
         self.table, self.grid, self._size = table, grid, grid.shape.small
         self._rows = {row.server: at for at, row in enumerate(table.rows)}
-        self._widths = [round(wide * self._size) for wide in _BUTTONS]
         self._arrow = round(MISHAP_ARROW * self._size) if grid.room.has_mishaps else 0
-        self._widths[1] += self._arrow
+        self._senders = {it.server for it in offers if it.spot == "button" and it.mishaps}
         self._cells = {(it.server, it.number) for it in offers if it.spot in ("slot", "write")}
         self.all = [part for offer in offers for part in self._parts(offer)]
 
@@ -120,10 +122,10 @@ class MoveOffers:
         """Place a button below the name. Without room, only the menu stays there, and others end the row."""
         grid, size = self.grid, self._size
         if grid.places.has_buttons:
-            box = self._in_button_row(offer.number, *self._below_name(at))
+            box = self._in_button_row(offer, *self._below_name(at))
         elif offer.move is not BoardCommand.MENU:
             x = grid.right - sum(_BUTTONS) * size
-            box = self._in_button_row(offer.number, x, *self._bottom_line(at, grid.shape.high))
+            box = self._in_button_row(offer, x, *self._bottom_line(at, grid.shape.high))
         elif grid.places.lines:
             x, y, high = self._below_name(at)
             box = Box(x, y, MENU_BUTTON * size, high)
@@ -137,8 +139,10 @@ class MoveOffers:
         head = self.grid.head(at)
         return head.x, *self._bottom_line(at, head.h)
 
-    def _in_button_row(self, number: int, x: float, y: float, high: float) -> Box:
-        return Box(sum(self._widths[:number], x), y, self._widths[number] - 3, high)
+    def _in_button_row(self, offer: CardOffer, x: float, y: float, high: float) -> Box:
+        buttons = _BUTTONS_WITH_ARROW if offer.server in self._senders else _BUTTONS
+        widths = [round(wide * self._size) for wide in buttons]
+        return Box(sum(widths[: offer.number], x), y, widths[offer.number] - 3, high)
 
     def _beside_tiles(self, offer: CardOffer, at: int) -> MoveOffer | None:
         """Place a message that can arrive at the end of the second line."""
