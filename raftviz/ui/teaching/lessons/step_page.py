@@ -19,7 +19,6 @@ from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.homework_step import first_tries
-from raftviz.ui.teaching.lessons.move_cards import ScoreCard
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
@@ -94,7 +93,7 @@ class StepPage(StepArea):
             self.scroll_to(result)
         if run.current.is_done and (proof := page.findChild(ProofCard)):
             self.keep_end_in_view(proof)
-        if score := page.findChild(ScoreCard):
+        if score := page.findChild(ResultCard):
             self.scroll_to(score)
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
