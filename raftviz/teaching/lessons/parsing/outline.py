@@ -349,11 +349,14 @@ def shipped_summaries() -> list[LessonSummary]:
     return sorted(summaries, key=lambda found: found.place)
 
 
-def lesson_numbers() -> dict[str, int]:
-    """Return the names and numbers of the lessons of the course. What is optional has no number."""
+def lesson_numbers(summaries: Sequence[LessonSummary] = ()) -> dict[str, int]:
+    """Return the names and numbers of the lessons of the course. What is optional has no number.
+
+    A caller that has the ``shipped_summaries`` can pass them to save time.
+    """
     lessons = (
         found.name
-        for found in shipped_summaries()
+        for found in summaries or shipped_summaries()
         if not found.is_challenge and found.part not in _OPTIONAL_PARTS
     )
     return {name: number for number, name in enumerate(lessons, 1)}

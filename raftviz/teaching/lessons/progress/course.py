@@ -117,7 +117,8 @@ class Course:
 
     def __init__(self, store: ProgressStore, folders: Sequence[Path] = ()) -> None:
         self._store, self._folders = store, folders
-        self._shipped, self._numbers = shipped_summaries(), lesson_numbers()
+        self._shipped = shipped_summaries()
+        self._numbers = lesson_numbers(self._shipped)
         self.lessons = [self._item(found) for found in self._shipped if found.name in self._numbers]
         """The numbered lessons. All others are optional."""
 
