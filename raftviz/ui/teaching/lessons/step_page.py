@@ -93,8 +93,6 @@ class StepPage(StepArea):
             self.scroll_to(result)
         if run.current.is_done and (proof := page.findChild(ProofCard)):
             self.keep_end_in_view(proof)
-        if score := page.findChild(ResultCard):
-            self.scroll_to(score)
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)

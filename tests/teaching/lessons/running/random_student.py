@@ -87,15 +87,22 @@ class RandomStudent:
         run = self.run
         step, outlook = run.current, wanderer.outlook_of(run, is_paused=True)
         feedback, done = feedback_of(run, outlook), len(step.done_tasks)
+        back = run.look_ahead.before_last_move(step, run.session.cursor)
         if feedback:
             self.sentences.append(feedback.sentence)
-        if outlook.needs_time:
+        if feedback and run.lesson.is_challenge:
+            self.counts["retries"] += 1
+            run.reset()  # No hint names a move, so the student clicks “Start again”.
+        elif outlook.needs_time:
             wanderer.wait(run, 10 * WAITING_US, lambda: len(step.done_tasks) > done)
         elif outlook.next_move:
             wanderer.make_move(run, outlook.next_move.move)
-        elif feedback and feedback.retry and (not outlook.way or self._chance.random() < 0.5):
+        elif feedback and feedback.retry:
             self.counts["retries"] += 1
             run.undo(feedback.retry)
+        elif feedback and outlook.way and back and self._chance.random() < 0.5:
+            self.counts["undos"] += 1
+            run.undo(back)
         elif feedback and outlook.dead_end and not outlook.dead_end.sentence:
             self.counts["retries"] += 1
             run.reset()  # No hint names a move, so the student clicks “Restart step”.

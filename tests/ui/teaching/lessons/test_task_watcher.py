@@ -38,7 +38,7 @@ def test_the_main_button_plays_a_task_that_only_needs_time(shared_window: Shared
     assert student.run.current.is_done
 
 
-def test_a_dead_end_is_undone_and_a_good_action_plays_on(
+def test_a_detour_is_undone_and_a_good_action_plays_on(
     shared_window: SharedWindow, tmp_path: Path
 ) -> None:
     student = at_step(shared_window, lesson_file(tmp_path, TWO_LEADERS, FIVE), "two-leaders")
@@ -48,7 +48,8 @@ def test_a_dead_end_is_undone_and_a_good_action_plays_on(
     assert student.person.window.lessons.tasks.feedback is None
     student.wait()
     assert "election" in visible_text(student)
-    undo = student.place.sentence.retry
+    assert not student.place.sentence.retry.isVisible()
+    undo = student.place.buttons.undo
     assert undo.isVisible()
     undo.click()
     controller.dispatch(Partition(((1,),)))
