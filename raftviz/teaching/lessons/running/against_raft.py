@@ -62,6 +62,8 @@ class RepeatedMove:
     @property
     def difference(self) -> str:
         """A sentence about what looks different in Raft's run after the move, or an empty text."""
+        if self.obstacle:
+            return f"With Raft's rule, the move “{self._title}” is impossible."
         after = self.after
         found = raft_difference(self.before.changed.state, after.changed.state, after.raft)
         # With the clock, Raft can do the same a little later.

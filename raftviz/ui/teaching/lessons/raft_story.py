@@ -56,7 +56,7 @@ def _cursor(moment: Moment) -> Cursor:
 
 
 def _turning_texts(move: RepeatedMove) -> Iterator[str]:
-    yield move.text if move.obstacle else move.difference
+    yield move.difference
     if rule := rule_behind(move):
         yield f"Raft's rule ({rule.section}): {rule.text}"
 

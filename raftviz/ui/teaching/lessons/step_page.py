@@ -22,6 +22,7 @@ from raftviz.ui.teaching.lessons.homework_step import first_tries
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
+from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.result_card import ResultCard
 from raftviz.ui.teaching.lessons.scrolling import StepArea, next_to_do
 from raftviz.ui.teaching.lessons.slide_column import ColumnSizes, SlideColumn, shared_sizes
@@ -93,6 +94,8 @@ class StepPage(StepArea):
             self.scroll_to(result)
         if run.current.is_done and (proof := page.findChild(ProofCard)):
             self.keep_end_in_view(proof)
+        if run.lesson.is_challenge and (offer := page.findChild(QWidget, AGAINST_RAFT)):
+            self.scroll_to(offer)  # A long list of moves stands above it.
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)
