@@ -303,7 +303,7 @@ def test_a_pointer_at_what_a_state_machine_lacks_is_only_a_warning(window, lesso
 @pytest.mark.parametrize(("start", "server"), [("", ""), ("  elect S1\n", "S3 ")])
 def test_lose_or_hold_points_at_the_arrows_and_their_key(broken, start, server):
     head = f"---\ntitle: Arrows\nservers: 3\nchallenge: true\nstart: |\n  whiteboard on\n{start}---\n# Look\n"
-    body = links(f"button:{server}Lose or hold") + CRASH
+    body = CRASH.replace("Crash S2.", f"Crash S2. [Arrow](button:{server}Lose or hold)")
     assert not broken(body, head)
 
 

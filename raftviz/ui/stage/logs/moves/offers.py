@@ -28,7 +28,7 @@ from raftviz.ui.stage.model.cards.table import LogsTable
 _BUTTONS = (4.1, 5.9, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
 
-_BUTTONS_WITH_ARROW = (3.3, 7.0, 1.5)
+_BUTTONS_WITH_ARROW = (3.3, 7.2, 1.5)
 """The widths in the row of a leader, whose first button is never the longer “Restart”."""
 
 
