@@ -6,9 +6,12 @@ import pytest
 
 from raftviz.core.sim.actions.types import Copy, Crash, Elect, Partition, Restart
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.puzzles import puzzle_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import TaskResult, task_result
-from raftviz.teaching.lessons.running.trials import solution_of
+from raftviz.teaching.lessons.running.trials import action_of, solution_of
+from raftviz.teaching.puzzles import kinds
+from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from tests.course import shipped_lessons
 from tests.teaching.lessons.running import wanderer
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
@@ -90,3 +93,15 @@ def test_waiting_is_no_win():
     run = start_lesson(text, FIVE)
     wanderer.wait(run, 1_000_000)
     assert (run.current.is_done, result_after(run)) == (True, TaskResult())
+
+
+@pytest.mark.parametrize("level", kinds.LEVELS)
+def test_a_puzzle_stays_open_between_the_copies_of_its_last_move(level):
+    puzzle = draw_puzzle(kinds.LOSE, 1, level)
+    run = start_lesson(puzzle_lesson(puzzle), "")
+    run.look_ahead.most_moves = len(puzzle.solution)
+    *first, last = map(action_of, solution_of(run.current))
+    for move in first:
+        make_move(run, move)
+    states = [result_after(run, Copy(last.sender, (to,))).state for to in last.receivers]
+    assert ("lost" not in states, states[-1]) == (True, "won")
