@@ -106,3 +106,33 @@ def test_the_sentence_after_an_election_follows_the_changed_rule(change, moves, 
 def test_an_election_stays_open_while_the_changed_number_of_votes_is_possible():
     session = play(changed("half_of_votes_wins"), "elect S1 with S2 S3")
     assert shown_election(session.moment).prospect is Prospect.OPEN
+
+
+REFUSED = "elect S3 with S4 S5; elect S1 with S2 S3 S4 S5"
+
+
+@pytest.mark.parametrize(
+    "change",
+    ["votes_counted_not_set", "stale_response_accepted", "vote_never_saved", "vote_reset_in_term"],
+)
+def test_no_defeat_is_predicted_while_votes_are_not_final(change):
+    assert sentence(play(changed(change, "5"), REFUSED)) == (
+        "S1 has 2 votes in term 1, and needs 3. It got no vote from S3, S4 and S5."
+    )
+
+
+def test_a_defeat_is_predicted_if_it_does_not_rest_on_the_changed_rule():
+    assert "S1 cannot win term 1" in sentence(play(changed("commit_any_term", "5"), REFUSED))
+
+
+@pytest.mark.parametrize("change", ["votes_counted_not_set", "commit_any_term"])
+def test_the_prospect_is_the_same_for_all_hidden_bugs(change):
+    session = changed(change, "5")
+    session.history.hidden_variants = frozenset({change})
+    assert shown_election(play(session, REFUSED).moment).prospect is Prospect.UNKNOWN
+
+
+def test_an_election_stays_open_if_refusals_count_as_votes():
+    moves = "crash S4; crash S5; elect S2; elect S1 with S2"
+    session = play(changed("responses_are_votes", "5"), moves)
+    assert shown_election(session.moment).prospect is Prospect.OPEN

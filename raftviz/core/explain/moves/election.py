@@ -7,6 +7,7 @@ from functools import partial
 import attrs
 
 from raftviz.core.analysis.election_rules import ElectionRules
+from raftviz.core.explain.guarantees import may_predict_defeat
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import reachable
@@ -37,6 +38,8 @@ class Prospect(Enum):
     """Too many servers have refused because of the log, so no term helps."""
     UNREACHABLE = auto()
     """The candidate reaches too few servers."""
+    UNKNOWN = auto()
+    """Too few voters are left, but a changed rule may still let the candidate win."""
 
 
 @attrs.frozen
@@ -104,7 +107,7 @@ class ShownElection:
     @property
     def is_going_on(self) -> bool:
         """Whether the candidate has a next move."""
-        return self.prospect in (Prospect.OPEN, Prospect.NEXT_TERM)
+        return self.prospect in (Prospect.OPEN, Prospect.NEXT_TERM, Prospect.UNKNOWN)
 
 
 def shown_election(moment: Moment) -> ShownElection | None:
@@ -208,8 +211,10 @@ def election_at(moment: Moment, candidate: int, term: int) -> ShownElection:
     near = {*reachable(state, acts.ReachVoters, candidate)}
     unasked = tuple(sorted(filter(members.has_vote, near - role.granted - refusing)))
     can_win = partial(ElectionRules.at(moment).can_win, server)
-    if can_win({*role.granted, *unasked}):
+    if can_win({*role.granted, *unasked}, refusing):
         prospect = Prospect.OPEN
+    elif not may_predict_defeat(moment):
+        prospect = Prospect.UNKNOWN
     elif can_win({candidate, *near} - for_ever):
         prospect = Prospect.NEXT_TERM
     elif can_win(state.hosts.keys() - for_ever):

@@ -182,12 +182,12 @@ class _MoveTeller:
             template = "{me} timed out, and asks for <votes>[ in <term> {term}]."
             if not (self._moment.staging.hides_moves or self._moment.staging.is_slide):
                 template += " You are the network: which servers does its request reach?"
-        elif election.prospect is Prospect.OPEN:
+        elif election.prospect in (Prospect.OPEN, Prospect.UNKNOWN):
             template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
+            if refusing and election.prospect is Prospect.UNKNOWN:
+                template += " It got no vote from {refusing}."
         elif election.prospect is Prospect.NEXT_TERM and spent:
-            is_reset = all(may_cite(self._moment, voter, "vote_in_term") for voter in spent)
-            when = " in this term." if is_reset else "."
-            template = cannot_win + ", because {spent} had already <voted>" + when + also
+            template = cannot_win + ", because {spent} had already <voted> in this term." + also
         elif election.prospect is Prospect.NEXT_TERM:
             template = cannot_win + ", because {refusing} refused." + also
         else:

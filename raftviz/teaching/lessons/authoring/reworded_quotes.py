@@ -33,7 +33,7 @@ _REWORDED = frozenset(" ".join(_FORMER_WORDS).split())
 _FORMER_BUTTONS = re.compile(
     r"ask (all )?to vote|copy here|send the snapshot|heartbeat|(cut|restore) this link"
     r"|(add to|remove from) the cluster|(lose|hold) the .+"
-    r"|restart step|try again|finish|back"
+    r"|restart step|try again|try the next term|finish|back"
 )
 """The former titles of buttons, without the names of servers."""
 

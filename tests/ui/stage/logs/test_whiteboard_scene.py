@@ -4,7 +4,7 @@ from itertools import combinations
 
 import pytest
 
-from raftviz.core.analysis.answers import answers_about, answers_at
+from raftviz.core.analysis.answers import answers_about, answers_at, possible_answers_at
 from raftviz.core.analysis.position_text import read_position
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.subject import NO_SUBJECT
@@ -452,3 +452,16 @@ def test_a_candidate_keeps_its_count_beside_who_can_win():
     note = with_answers(board("elect S5; elect S1 with S2 S3")).rows[4].note
     assert note.lines[0] == "has its own vote · needs 2 more"
     assert "win" in note.lines[1]
+
+
+def test_no_next_term_is_suggested_while_a_repeated_vote_can_win():
+    moves = "elect S3 with S4 S5; elect S1 with S2 S3 S4 S5"
+    offers = offers_of(board(moves, "5\nvariant votes_counted_not_set"))
+    assert ("Try the next term",) not in [offer.look.lines for offer in offers.all if offer.look]
+
+
+def test_no_row_predicts_a_defeat_while_a_repeated_vote_can_win():
+    session = board("crash S3; crash S4; crash S5", "5\nvariant votes_counted_not_set")
+    answers = result_of(possible_answers_at(session.moment))
+    table = with_candidacies(stage_state(session.moment), offers_of(session).table, answers, 0)
+    assert table.rows[0].note is None

@@ -166,7 +166,8 @@ class CardMoves:
         candidate, unasked = election.candidate, moves.unasked_voters(moment, election)
         if server == candidate and election.prospect is Prospect.NEXT_TERM:
             yield moves.move_offer(moment, "timeout", "Try the next term", acts.Elect(server))
-        if unasked and (election.prospect is Prospect.OPEN or candidate == self._selected):
+        may_win = election.prospect in (Prospect.OPEN, Prospect.UNKNOWN)
+        if unasked and (may_win or candidate == self._selected):
             if server == candidate:
                 yield moves.all_votes_offer(moment, candidate)
             elif server in unasked:
