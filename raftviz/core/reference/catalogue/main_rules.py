@@ -95,7 +95,7 @@ _REPLICATION = (
     clause(
         "A follower deletes {}.",
         "replace-entries store-entries",
-        slot("a conflicting entry and all later ones", {
+        slot("entries only from the first conflict on", {
             "all entries after prevLogIndex, even without a conflict": "unconditional_truncate",
             "conflicting entries, but keeps the later ones": "keeps_entries_after_conflict",
             "only its last entry after a conflict": "deletes_last_entry_only",

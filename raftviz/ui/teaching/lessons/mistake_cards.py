@@ -25,9 +25,9 @@ def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list
 
 
 def rule_after_tasks(run: LessonRun, lessons: LessonController) -> list[QWidget]:
-    """Return the rule whose bug has violated a property in a finished step, unless the text links to one."""
+    """Return the rule whose bug has violated a property in a finished step, unless the lesson names one."""
     step, session = run.current, run.session
-    if not (step.is_done and step.done_tasks):
+    if run.lesson.wrong_rule or not (step.is_done and step.done_tasks):
         return []
     text = " ".join(block.text for block in step.step.all(Prose))
     violations = session.checker.violations_at(session.branch, len(session.branch))

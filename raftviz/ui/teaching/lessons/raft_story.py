@@ -5,11 +5,14 @@ from collections.abc import Iterator
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
+from raftviz.core.reference.catalogue import raft_sentence
+from raftviz.core.reference.rulebook import Rule
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.sentences import capitalized
+from raftviz.raft.variants import variant_named
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.against_raft import (
     RaftRepetition,
@@ -58,7 +61,16 @@ def _cursor(moment: Moment) -> Cursor:
 def _turning_texts(move: RepeatedMove) -> Iterator[str]:
     yield move.difference
     if rule := rule_behind(move):
-        yield f"Raft's rule ({rule.section}): {rule.text}"
+        yield f"Raft's rule ({rule.section}): {_replaced_part(rule, move)}"
+
+
+def _replaced_part(rule: Rule, move: RepeatedMove) -> str:
+    """Return the sentence of Raft that the change replaces, or the whole rule if the catalogue has none."""
+    functions = {function.__name__ for function in rule.code}
+    for change in move.after.changed.variants:
+        if variant_named(change).rule in functions and (sentence := raft_sentence(change)):
+            return sentence
+    return rule.text
 
 
 def _endings(
@@ -109,6 +121,6 @@ def _tickets(changed: Moment, raft: Moment) -> Iterator[str]:
     tickets = {receipt.passenger: receipt for receipt in receipts_at(changed) if receipt.passenger}
     for passenger, ticket in tickets.items():
         if passenger not in holders:
-            yield f"{passenger} has no ticket."
+            yield f"No ticket was ever issued to {passenger}."
         elif ticket.is_broken:
             yield f"{passenger} keeps {ticket_words(passenger)}."

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QAbstractButton
 
+from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
@@ -14,6 +15,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wins import ChangedRuleWin, win_to_repeat
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.stories.story import SideStory, StoryStops
+from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT, AgainstRaftCard
 from raftviz.ui.teaching.lessons.raft_story import story_against_raft
 from tests.teaching.lessons.sample_lessons import lesson_file, start_lesson
@@ -118,13 +120,30 @@ def test_a_drawn_bug_has_no_offer() -> None:
 )
 def test_the_story_names_the_rule_that_prevents_the_harm(variant: str, rule: str) -> None:
     story = stored_story(variant)
-    assert story.turning_texts[1].endswith(RULES[rule].text)
+    sentence = raft_sentence(variant) or RULES[rule].text
+    assert story.turning_texts[1] == f"Raft's rule ({RULES[rule].section}): {sentence}"
     assert [ending.tone for ending in story.endings] == ["broken", "good"]
 
 
 def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
     ending = stored_story("commit_any_term").endings[1].text
-    assert ending.startswith("All moves are possible, but the result differs. Ann has no ticket.")
+    assert ending.startswith(
+        "All moves are possible, but the result differs. No ticket was ever issued to Ann."
+    )
+
+
+@pytest.mark.parametrize(
+    ("variant", "lacking"),
+    [("vote_never_saved", "saves its term, vote and log"), ("unconditional_truncate", "only")],
+)
+def test_the_rule_says_what_the_wrong_rule_lacks(variant: str, lacking: str) -> None:
+    assert lacking in stored_story(variant).turning_texts[1]
+
+
+def test_both_endings_show_the_votes() -> None:
+    start = "raft 1\ncluster 3\nwhiteboard on\nvariant-on vote_never_saved\n"
+    story = story_of(start + "elect S1 with S2\ncrash S2\nrestart S2\nelect S3 with S2\n")
+    assert [ending.table.rows[1].head.vote for ending in story.endings] == ["voted S3", "voted S1"]
 
 
 def test_an_impossible_move_is_told() -> None:
@@ -140,7 +159,7 @@ def test_the_story_begins_where_the_rule_acts_in_the_preparation() -> None:
 def test_with_the_clock_a_written_rule_differs_between_two_actions() -> None:
     story = story_of('raft 1\ncluster 5\nvariant-on "wins: votes >= 2"\ntimeout S1\nat 100ms\n')
     assert story.turning_texts[0] == "At this moment, with Raft's rule, S1 does not win."
-    assert story.turning_texts[1].endswith(RULES["win"].text)
+    assert story.turning_texts[1].endswith("A candidate needs the votes of a majority.")
 
 
 def test_a_harm_that_raft_does_not_prevent_is_admitted() -> None:
@@ -212,3 +231,11 @@ def test_the_closing_screen_has_the_offer_that_a_question_has_delayed(
     person.press("Esc")
     assert lessons.is_closing
     assert offer(person)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+def test_a_challenge_that_states_its_wrong_rule_names_no_missing_rule(person: Person) -> None:
+    win(person, str(Path(__file__).parents[4] / "lessons" / "47-half-is-enough.md"))
+    assert offer(person)
+    assert not panel(person).findChildren(MissingRule)
