@@ -149,14 +149,16 @@ class MoveOffers:
         grid, size = self.grid, self._size
         y, high = self._bottom_line(at, grid.machine.h if grid.machine else grid.shape.high)
         x, left = grid.note.x + grid.note.w, min(grid.note.x, grid.shape.right)
-        if offer.beside and x - (taken := self._width_of(offer.beside)) >= left:
-            x -= taken + self._arrow + 4
+        for taken in map(self._width_of, offer.beside):
+            if x - taken + self._arrow >= left:
+                x -= taken + self._arrow + 4
         wide = self._width_of(offer.words[0])
         if x - wide + self._arrow < left:
             return None
         wide = min(wide + self._arrow if offer.mishaps else wide, int(x - left))
         box, look = Box(x - wide, y, wide, high), CapsuleLook(offer.words, "offer", size)
-        return MoveOffer(offer.server, offer.spot, offer.move, box, look, offer.is_quiet)
+        place = f"{offer.spot} {offer.number}" if offer.number else offer.spot
+        return MoveOffer(offer.server, place, offer.move, box, look, offer.is_quiet)
 
     def _width_of(self, label: str) -> int:
         return round(text_width(label, self._size) + self._size / 2)

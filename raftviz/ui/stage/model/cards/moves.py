@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import islice
+from operator import itemgetter
 
 import attrs
 from msgspec.structs import replace
@@ -37,6 +38,9 @@ from raftviz.ui.stage.model.state import StageState
 _FIRST_OFFERS = 2
 """This number of a server's offers have a button. The next button opens the menu."""
 
+_RIVAL_OFFERS = 2
+"""In a challenge, this number of the moves that arrive at a server have a button."""
+
 _WORDS = {
     BoardCommand.WRITE: acts.Request.word,
     BoardCommand.ADD_SERVER: acts.CreateServer.word,
@@ -45,7 +49,10 @@ _WORDS = {
 
 
 class CardMoves:
-    """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest."""
+    """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest.
+
+    A challenge is won with unusual moves. So its cards also offer the requests of the rivals.
+    """
 
     def __init__(
         self,
@@ -59,7 +66,8 @@ class CardMoves:
         self.state, self._table, self._selected = state, table, selected
         self._cluster, self._is_whiteboard = state.cluster, state.is_whiteboard
         self._is_editing = is_editing and self._is_whiteboard
-        self._repeats_votes = repeats_votes
+        self._shows_rivals = self._is_whiteboard and state.moment.permissions.is_strict
+        self._repeats_votes = repeats_votes or self._shows_rivals
         leaders = [host.id for host in leaders_of(state.cluster.hosts)]
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._rests = not self._is_whiteboard or rests(state.moment)
@@ -134,14 +142,20 @@ class CardMoves:
     def _first_arrivals(
         self, server: int, leader: int, visible: VisibleCards
     ) -> Iterator[CardOffer]:
-        """Yield the first waiting message, and the first other move that arrives. The menu has all."""
+        """Yield the first waiting message, and the first other moves that arrive. The menu has all."""
+        beside: tuple[str, ...] = ()
         if held := next(moves.held_deliveries(self.state.moment, server), None):
-            yield CardOffer(server, "waiting", held.action, (held.label,))
-        for offer, is_quiet in self._arrivals(server, leader, visible):
-            if not offer.obstacle:
-                words, beside = (offer.label,), held.label if held else ""
-                yield CardOffer(server, "note", offer.action, words, 0, is_quiet, beside)
-                return
+            beside = (held.label,)
+            yield CardOffer(server, "waiting", held.action, beside)
+        arrivals = self._arrivals(server, leader, visible)
+        possible = ((offer, is_quiet) for offer, is_quiet in arrivals if not offer.obstacle)
+        if self._shows_rivals:
+            chosen = sorted(possible, key=itemgetter(1))[:_RIVAL_OFFERS]
+        else:
+            chosen = [*islice(possible, 1)]
+        for number, (offer, is_quiet) in enumerate(chosen):
+            yield CardOffer(server, "note", offer.action, (offer.label,), number, is_quiet, beside)
+            beside += (offer.label,)
 
     def _arrivals(
         self, server: int, leader: int, visible: VisibleCards
@@ -150,14 +164,27 @@ class CardMoves:
         moment = self.state.moment
         if has_held_write(self._cluster.hosts[server]):
             yield server_offer(moment, acts.FinishWrite, server), False
-        yield from ((offer, False) for offer in self._votes(server))
-        if self._repeats_votes:
+        if votes := [*self._votes(server)]:
+            yield from ((offer, False) for offer in votes)
+        elif self._repeats_votes:
             yield from self._further_vote(server, leader)
         if leader:
             is_needed = self._rests and self._has_no_slot(leader, server)
             yield moves.copy_offer(moment, leader, server), not is_needed
         if not visible.has_buttons and server in self._leaders:
             yield timer_offer(moment, server), False
+        if self._shows_rivals and self._selected not in self._leaders:
+            yield from ((offer, False) for offer in self._rival_requests(server, leader))
+
+    def _rival_requests(self, server: int, leader: int) -> Iterator[Offer]:
+        """Yield the entries and vote requests of the leaders and candidates that do not act."""
+        moment, candidate = self.state.moment, self._election.candidate if self._election else 0
+        for rival in self._leaders:
+            if rival not in (server, leader) and missing_indexes(self._cluster, rival, server):
+                yield moves.copy_offer(moment, rival, server)
+        for rival, host in self._cluster.hosts.items():
+            if rival not in (server, candidate) and isinstance(host.server.role, Candidate):
+                yield moves.vote_offer(moment, rival, server)
 
     def _votes(self, server: int) -> Iterator[Offer]:
         moment, election = self.state.moment, self._election
@@ -174,16 +201,16 @@ class CardMoves:
                 yield moves.vote_offer(moment, candidate, server)
 
     def _further_vote(self, server: int, leader: int) -> Iterator[tuple[Offer, bool]]:
-        """Yield a repeated or hopeless vote request. It is quiet unless its candidate is selected."""
+        """Yield a repeated or hopeless vote request. A challenge or a selected candidate shows it."""
         moment, election = self.state.moment, self._election
         if election is None or server not in (*election.answers, *election.unasked):
             return
         offer = moves.vote_offer(moment, election.candidate, server)
         if server not in moves.unasked_voters(moment, election):
             offer = attrs.evolve(offer, label=f"Ask {moment.naming.name(server)} again")
-        is_selected = election.candidate == self._selected
-        if is_selected or not (leader or server in self._leaders):
-            yield offer, not is_selected
+        is_shown = self._shows_rivals or election.candidate == self._selected
+        if is_shown or not (leader or server in self._leaders):
+            yield offer, not is_shown
 
     def _has_no_slot(self, leader: int, server: int) -> bool:
         """Return whether a copy brings something for which the row has no free slot."""

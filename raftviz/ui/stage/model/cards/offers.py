@@ -43,11 +43,11 @@ class CardOffer(msgspec.Struct, frozen=True, gc=False):
     words: tuple[str, ...] = ()
     """The lines of the label. Without words, the user clicks something that the card already shows."""
     number: int = 0
-    """The position among the buttons or the links, or the index in the log."""
+    """The position among the buttons, the notes or the links, or the index in the log."""
     is_quiet: bool = False
     """Whether the offer is visible only while the user points at its card."""
-    beside: str = ""
-    """The label of a waiting message, for which this offer leaves room."""
+    beside: tuple[str, ...] = ()
+    """The labels of the earlier offers in the same line, for which this offer leaves room."""
     mishaps: MishapChoice | None = None
 
 

@@ -78,7 +78,7 @@ def _onto_server(moment: Moment, sender: int, receiver: int) -> DragEffect:
     else:
         return DragEffect(f"{name(sender)} has no request to send")
     if offer.obstacle:
-        return DragEffect(capitalized(offer.obstacle))
+        return DragEffect(str(capitalized(offer.obstacle)))
     return DragEffect(f"Release to {words}", offer.action)
 
 

@@ -1,0 +1,65 @@
+"""The moves that the cards show in a challenge, without pointing or selecting."""
+
+import pytest
+from PySide6.QtTest import QTest
+
+from raftviz.core.session.moves import rests
+from raftviz.core.sim.actions.types import Elect, ReachVoters
+from tests.core.sim.whiteboards import board
+from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle, thing
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def person(shared_window):
+    return shared_window.open(board("elect S1"))
+
+
+def play(person, challenge, *moves):
+    """Open a challenge, and make moves. A text is the name of a button."""
+    person.window.resize(1366, 768)
+    assert person.window.lessons.open(challenge)
+    for move in moves:
+        if isinstance(move, str):
+            thing(person, move).press()
+        else:
+            person.window.controller.dispatch(move)
+        person.window.controller.finish_move()
+        person.wait(1, frames=2)
+
+
+def shown(person):
+    moves = person.window.logs.moves
+    return [moves.words(offer) for offer in moves.offers.all if offer.look and not offer.is_quiet]
+
+
+def test_a_voter_can_be_asked_again(person):
+    play(person, "every-yes-counts", Elect(1), ReachVoters(1, (2,)))
+    assert shown(person).count("The vote request of S1 reaches S2") == 1
+
+
+def test_a_candidate_can_ask_after_its_rival_has_won(person):
+    play(person, "half-is-enough", Elect(1), Elect(3), ReachVoters(3, (4,)))
+    assert shown(person).count("The vote request of S1 reaches S2") == 1
+
+
+def test_an_outdated_leader_can_copy(person):
+    elections = Elect(1), ReachVoters(1, (2,)), Elect(2), ReachVoters(2, (3,))
+    bookings = "Ann books at S1", "Bob books at S2", "S2 copies Bob's booking to S3"
+    play(person, "any-leader-will-do", *elections, *bookings)
+    assert "S1 copies Ann's booking to S3" in shown(person)
+
+
+def test_a_click_on_the_plus_books_while_the_election_still_plays(person):
+    play(person, "a-majority-is-enough", Elect(1))
+    thing(person, "The vote request of S1 reaches S2 and S3").press()
+    for _ in range(200):
+        if "Ann books at S1" in shown(person):
+            break
+        person.wait(0.1, frames=1)
+    assert not rests(person.session.moment)
+    plus = middle(thing(person, "Ann books at S1").box)
+    QTest.mouseClick(person.window.logs.viewport(), LEFT, pos=plus)
+    person.window.controller.finish_move()
+    assert person.state.hosts[1].server.log.last_index == 1
