@@ -1,6 +1,7 @@
 """Count the moves of puzzles and challenges, however many clicks they take."""
 
 from collections.abc import Iterable, Sequence
+from itertools import groupby
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import Target
@@ -36,3 +37,9 @@ def group_moves(actions: Sequence[acts.Action]) -> list[list[int]]:
         if isinstance(action, acts.Elect):
             elections[action.sender] = moves[-1], set(action.receivers or ())
     return moves
+
+
+def in_played_order(moves: Sequence[Sequence[int]]) -> list[list[int]]:
+    """Split each move where another move interrupts it, and return all parts in the order of their actions."""
+    move_of = {at: number for number, move in enumerate(moves) for at in move}
+    return [[*part] for _, part in groupby(sorted(move_of), move_of.get)]

@@ -13,7 +13,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.challenge import ActionCount
-from raftviz.teaching.lessons.running.move_list import move_sentences, score_words
+from raftviz.teaching.lessons.running.move_list import move_lines, score_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.puzzles.move_count import count_moves, group_moves
 
@@ -55,7 +55,7 @@ def played(*actions: Action, moves: str = "[elect, request, copy, mishaps]") -> 
 
 
 def sentences(run: LessonRun) -> list[str]:
-    return move_sentences(run.observer.count_actions(), run.session.moment)
+    return [line.text for line in move_lines(run.observer.count_actions(), run.session.moment)]
 
 
 def offered_words(offers: Iterable[Offer]) -> Iterator[str]:
@@ -98,16 +98,16 @@ def test_the_clicks_of_a_move_share_a_sentence() -> None:
     booking = Request("book Ann", 1), Copy(1, (2,)), Copy(1, (3,))
     run = played(Elect(1), ReachVoters(1, (2,)), *booking, Elect(4), ReachVoters(4, (2,)))
     assert sentences(run) == [
-        "S1 wins term 1.",
+        "S1 wins term 1 with the vote of S2.",
         "Ann books at S1.",
         "S1 copies Ann's booking to S2 and S3.",
-        "S4 times out for term 1, and reaches S2.",
+        "S4 times out for term 1, and asks S2. S2 says no.",
     ]
 
 
 def test_a_win_belongs_to_the_move_that_brings_the_last_vote() -> None:
     lost, again = sentences(played(Elect(1, (2,), Mishap.LOSE_RESPONSE), ReachVoters(1, (2,))))
-    assert lost.endswith("the response is lost.")
+    assert lost.endswith("the response is lost. S2 says yes.")
     assert again.endswith("S1 wins term 1.")
 
 
@@ -135,3 +135,40 @@ def test_a_branch_that_leaves_the_preparation_cannot_win() -> None:
     run.session.go_to_start()
     run.session.dispatch(Elect(1))
     assert "before the start" in run.observer.count_actions().obstacle(run.lesson.rules)
+
+
+def test_a_later_vote_stands_at_its_own_place_without_a_number() -> None:
+    run = played(Elect(1), Elect(3), ReachVoters(1, (2,)))
+    assert [*move_lines(run.observer.count_actions(), run.session.moment)] == [
+        (1, "S1 times out for term 1."),
+        (2, "S3 times out for term 1."),
+        (None, "S1 asks S2. S2 says yes. S1 wins term 1."),
+    ]
+
+
+def test_undo_takes_back_only_the_last_line() -> None:
+    run = played(Elect(1), Elect(3), ReachVoters(1, (2,)))
+    run.undo(run.look_ahead.before_last_move(run.current, run.session.cursor))
+    assert sentences(run) == ["S1 times out for term 1.", "S3 times out for term 1."]
+
+
+@pytest.mark.parametrize(
+    ("receivers", "text"),
+    [
+        ((2,), "S1 sends a heartbeat to S2."),
+        ((2, 3), "S1 sends a heartbeat to S2, and copies Ann's booking to S3."),
+    ],
+)
+def test_a_heartbeat_after_a_copy_is_told(receivers: tuple[int, ...], text: str) -> None:
+    run = played(Elect(1, (2,)), Request("book Ann", 1), Copy(1, (2,)), Copy(1, receivers))
+    assert sentences(run)[-1] == f"S1 copies Ann's booking to S2. {text}"
+
+
+def test_a_read_names_its_passenger() -> None:
+    actions = Elect(1, (2,)), Request("book Ann", 1), Copy(1, (2, 3)), Request("get", 1)
+    run = played(*actions, moves="[elect, read, copy]")
+    assert sentences(run)[-1] == "Ann sends a read to S1."
+
+
+def test_a_shown_solution_is_compared_with_the_own_one() -> None:
+    assert score_words(ActionCount(2, by_lesson=True), known=2, own_best=3)[1] == "Your best: 3"

@@ -132,7 +132,7 @@ def _copy_clauses(
     }
     old, new = (state.hosts[reach.sender].server.log for state in (before, after or before))
     planned = min(reach.up_to, old.last_index)
-    groups: defaultdict[tuple[str, int, int], list[int]] = defaultdict(list)
+    groups: defaultdict[tuple[str, int, int, bool], list[int]] = defaultdict(list)
     firsts = {}
     for receiver in reach.receivers:
         log = before.hosts[receiver].server.log
@@ -144,8 +144,9 @@ def _copy_clauses(
             last = max(planned, min(reached, reach.up_to, new.last_index))
             verb = "tries to copy" if has_failed else verb
         snapshot = installed.get(receiver, old.snapshot_index if needs_snapshot(log, old) else 0)
-        groups[verb, snapshot, last].append(receiver)
-    for (verb, snapshot, last), receivers in groups.items():
+        lacks_entries = firsts[receiver] <= last
+        groups[verb, snapshot, last, lacks_entries].append(receiver)
+    for (verb, snapshot, last, _), receivers in groups.items():
         starts = {firsts[receiver] for receiver in receivers}
         entries = old.slice(min(starts), planned) + new.slice_with_compacted(planned + 1, last)
         if snapshot:

@@ -34,6 +34,9 @@ _FOUND = "found "
 text. The ids of steps contain no spaces, so the two kinds of ids cannot be equal.
 """
 
+_BEST_IS_FINAL = "best is final"
+"""This mark of a challenge is stored like a finished step, too."""
+
 _IN_ORDER = "ORDER BY id LIKE '#%', answer.rowid"
 """Sorts rows by their age. As in ``give_ids``, a row with an id wins against a row with a position."""
 
@@ -160,6 +163,10 @@ class ProgressStore:
             *(self.student, lesson, acts, session),
         )
 
+    def make_best_final(self, lesson: str) -> None:
+        """Store that the student has seen the solution of a challenge after solving it."""
+        self.step_done(lesson, _BEST_IS_FINAL)
+
     def set_place(self, lesson: str, edition: str, place: LessonPlace | None) -> None:
         """Store where the student is in this edition of a lesson. None deletes the places in all editions."""
         if place is not None:
@@ -279,6 +286,10 @@ class ProgressStore:
         """Return the bugs of a lesson that the student has found."""
         rows = self._select("id FROM step", lesson)
         return {id_.removeprefix(_FOUND) for (id_,) in rows if id_.startswith(_FOUND)}
+
+    def is_best_final(self, lesson: LessonIds) -> bool:
+        """Return whether the student has seen the solution of a challenge after solving it."""
+        return (_BEST_IS_FINAL,) in self._select("id FROM step", lesson)
 
     def best_session(self, lesson: LessonIds) -> str:
         """Return the session file of the student's best solution of a challenge, or an empty text."""
@@ -409,7 +420,7 @@ class ProgressStore:
         )
         for name in {lesson for _, lesson, _ in rows} - known:
             ids = [(table, id_) for table, lesson, id_ in rows if lesson == name]
-            # Only the marks for finished lessons and found bugs contain a space.
+            # Only the marks for finished lessons, found bugs and final results contain a space.
             steps = tuple(id_ for table, id_ in ids if table == "step" and " " not in id_)
             questions = {id_: (0, 0) for table, id_ in ids if table == "answer"}
             yield LessonIds(name, steps=steps, questions=questions)

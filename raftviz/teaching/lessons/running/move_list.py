@@ -1,6 +1,10 @@
 """The words for the moves of a challenge, and for their count."""
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+import attrs
 
 from raftviz.core.explain.moves.titles import move_title, played_title
 from raftviz.core.session.moves import PlayedMove, moves_until, rests
@@ -9,9 +13,11 @@ from raftviz.core.sim.actions.action import READ
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
+from raftviz.raft.messages import RequestVoteResponse
 from raftviz.raft.reasons import START_ELECTION, WIN_ELECTION
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.challenge import ActionCount
+from raftviz.teaching.puzzles.move_count import in_played_order
 
 
 def score_words(
@@ -25,7 +31,8 @@ def score_words(
     """Return a headline for a reached goal, and the counts to compare it with. A missing count is 0."""
     moves = counted(result.acts, unit)
     if result.by_lesson:
-        return f"The solution has {moves}", "Now find your own solution."
+        details = f"Your best: {own_best}" if own_best else "Now find your own solution."
+        return f"The solution has {moves}", details
     if has_seen_solution:
         return f"Solved in {moves}", "This result is not saved, because you have used “Show me”."
     star = "★ " if result.acts <= known else ""
@@ -35,17 +42,45 @@ def score_words(
     return f"{star}Solved in {moves}", " · ".join(counts)
 
 
-def move_sentences(count: ActionCount, moment: Moment) -> list[str]:
-    """Return a text for each counted move. It tells only what has happened up to the moment."""
+class MoveLine(NamedTuple):
+    """A line in the list of moves. A later part of an earlier move has no number."""
+
+    number: int | None
+    text: str
+
+
+def move_lines(count: ActionCount, moment: Moment) -> Iterator[MoveLine]:
+    """Tell what has happened up to the moment, in its order."""
     played = {move.first: move for move in moves_until(moment)}
-    texts = []
-    for numbers in count.moves:
-        if numbers[0] in played:
-            sentences = [*_sentences([played[number] for number in numbers])]
+    numbers = {move[0]: number for number, move in enumerate(count.moves, 1)}
+    for events in in_played_order(count.moves):
+        if events[0] in played:
+            groups = _told_together([played[event] for event in events])
+            sentences = [sentence for group in groups for sentence in _sentences(group)]
         else:  # The clock has run since this move.
-            sentences = [_title(number, moment) for number in numbers]
-        texts.append(" ".join(f"{sentence}." for sentence in dict.fromkeys(sentences)))
-    return texts
+            sentences = [_title(event, moment) for event in events]
+        yield MoveLine(numbers.get(events[0]), " ".join(f"{sentence}." for sentence in sentences))
+
+
+def _told_together(parts: Sequence[PlayedMove]) -> list[list[PlayedMove]]:
+    """Group the actions of a line so that each group can be told like one action."""
+    groups = [[parts[0]]]
+    for earlier, later in pairwise(parts):
+        if _continues(earlier.act, later.act):
+            groups[-1].append(later)
+        else:
+            groups.append([later])
+    return groups
+
+
+def _continues(earlier: acts.Action, later: acts.Action) -> bool:
+    """Return whether an action only adds receivers, in the order in which a sentence names them."""
+    if not (isinstance(earlier, acts.ExchangeMove) and isinstance(later, acts.ExchangeMove)):
+        return False
+    old, new = earlier.reach, later.reach
+    if old.mishap or new.mishap or old.up_to != new.up_to:
+        return False
+    return max(old.receivers, default=0) < min(new.receivers, default=0)
 
 
 def _title(number: int, moment: Moment) -> str:
@@ -59,30 +94,48 @@ def _action_sentence(part: PlayedMove) -> str:
         voters = naming.names(resolve(part.before, voter) for voter in act.voters)
         return f"{leader} begins to change the members to {voters}"
     if isinstance(act, acts.Request) and READ in act.needed_permissions:
-        return (
-            f"A client sends a read to {naming.name(resolve(part.before, act.target or 'leader'))}"
-        )
+        client = naming.clients.get(part.end.branch[part.first].part, "A client")
+        server = naming.name(resolve(part.before, act.target or "leader"))
+        return f"{client} sends a read to {server}"
     return _title(part.first, part.end)
 
 
 def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
-    """Tell the actions of one move, and the election that it wins."""
+    """Tell a group of actions, with the votes and the win that it causes."""
     first, end = parts[0], parts[-1].end
+    act, naming = first.act, end.naming
+    exchanges = [part.act for part in parts if isinstance(part.act, acts.ExchangeMove)]
+    receivers = tuple(server for exchange in exchanges for server in exchange.reach.receivers)
+    records = [record for part in parts for _, record in part.records]
+    votes = {
+        record.part: flight.message.vote_granted
+        for record in records
+        for flight in record.flights
+        if isinstance(record.after, Host) and isinstance(flight.message, RequestVoteResponse)
+    }
     wins = [
-        f"{end.naming.name(record.part)} wins term {record.after.server.current_term}"
-        for part in parts
-        for _, record in part.records
+        f"{naming.name(record.part)} wins term {record.after.server.current_term}"
+        for record in records
         if record.has(WIN_ELECTION) and isinstance(record.after, Host)
     ]
-    exchanges = [part.act for part in parts if isinstance(part.act, acts.ExchangeMove)]
-    receivers = tuple(sorted({server for act in exchanges for server in act.reach.receivers}))
-    has_mishap = any(act.reach.mishap for act in exchanges)
-    is_partial = any(isinstance(act, acts.Copy) and act.up_to is not None for act in exchanges)
-    if has_mishap or is_partial or not exchanges or isinstance(first.act, acts.ReachVoters):
-        yield from map(_action_sentence, parts)
-    elif not (wins and end.branch[first.first].has(START_ELECTION)):
-        kind = acts.Copy if isinstance(first.act, acts.Copy) else acts.Elect
-        whole = kind(exchanges[0].sender, receivers)
+    if not isinstance(act, acts.ExchangeMove) or act.reach.mishap:
+        yield _action_sentence(first)
+    elif isinstance(act, acts.Copy):
+        whole = attrs.evolve(act, receivers=receivers)
         result = PlayedMove(first.first, whole, end) if rests(end) else None
-        yield str(move_title(whole, first.before, end.naming, result))
+        yield str(move_title(whole, first.before, naming, result))
+    elif isinstance(act, acts.ReachVoters):
+        yield f"{naming.name(act.sender)} asks {naming.names(receivers)}"
+    elif not (receivers and records[0].has(START_ELECTION)):
+        yield from map(_action_sentence, parts)
+    elif wins and votes and all(votes.values()):
+        noun = "vote" if len(votes) == 1 else "votes"
+        yield f"{wins[0]} with the {noun} of {naming.names(votes)}"
+        return
+    else:
+        timeout = move_title(acts.Elect(act.sender), first.before, naming)
+        yield f"{timeout}, and asks {naming.names(receivers)}"
+    for is_granted, answer in ((True, "yes"), (False, "no")):
+        if voters := [voter for voter in votes if votes[voter] == is_granted]:
+            yield f"{naming.names(voters)} {'says' if len(voters) == 1 else 'say'} {answer}"
     yield from wins

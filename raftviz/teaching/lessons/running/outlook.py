@@ -54,7 +54,7 @@ from raftviz.teaching.lessons.running.trials import (
     word_of,
 )
 from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
-from raftviz.teaching.puzzles.move_count import count_moves, group_moves
+from raftviz.teaching.puzzles.move_count import count_moves, group_moves, in_played_order
 
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz tries only the most probable ones."""
@@ -147,9 +147,17 @@ class LookAhead:
             return len(group_moves(made) if rules.counts_moves else made)
         return count_moves(made) if self.most_moves else len(made)
 
+    def _undo_stops(self, step: StepProgress, at: Cursor) -> list[int]:
+        """Return the first event of each move, or of each line if the challenge lists the moves."""
+        if not self._lesson.counts_moves:
+            return self.move_starts(step, at)
+        events = self.actions(step.student_start, at)
+        numbers, moves = [*events], group_moves([event.act for event in events.values()])
+        return [numbers[part[0]] for part in in_played_order(moves)]
+
     def before_last_move(self, step: StepProgress, at: Cursor) -> DeadEnd | None:
         """Return where *Undo* leads. It never takes back an answer or the lesson's preparation."""
-        if not (starts := self.move_starts(step, at)):
+        if not (starts := self._undo_stops(step, at)):
             return None
         cursor = Cursor(at.branch, starts[-1], at.branch[starts[-1]].time_us)
         if cursor.count >= step.log.end.count:

@@ -81,6 +81,8 @@ class PlayBar(QFrame):
         """Show the current time and event. For a real cluster, also show how old the displayed state is."""
         self.time.show_session(session)
         self.present.show_session(session)
+        if self.time.isHidden() != session.staging.permissions.is_strict:
+            self._fit()
 
     def show_time(self, session: Session) -> None:
         """Show the current time, while no event happens."""
@@ -109,7 +111,12 @@ class PlayBar(QFrame):
             needed.append(self.present)
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
-        for button in (self.time, self.drawer, self.speed):
+        optional: list[QToolButton] = [self.drawer, self.speed]
+        if self._context.session.session.staging.permissions.is_strict:
+            self.time.hide()  # Such a challenge counts the moves in its own list.
+        else:
+            optional.insert(0, self.time)
+        for button in optional:
             room -= button.sizeHint().width() + _SPACING
             button.setVisible(room >= 0)
 

@@ -123,9 +123,7 @@ class TimeButton(SteadyButton):
         """Show the current time on the button."""
         text = session.history.times.text(session.time_us)
         if ends := move_ends(session.moment):
-            # A challenge with strict permissions counts several actions as one move.
-            unit = "action" if session.staging.permissions.is_strict else "move"
-            text = f"{unit} {bisect_left(ends, session.count)} of {len(ends) - 1}"
+            text = f"move {bisect_left(ends, session.count)} of {len(ends) - 1}"
         self._painted = text
         if session.playback.playing and announcements.is_reader_active():
             self.update()

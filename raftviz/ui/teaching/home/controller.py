@@ -213,7 +213,8 @@ class HomeController(QObject):
         assert self.page is not None
         sheet, run, session = self.page.sheet, self._lessons.run, self._session.session
         if run is not None:
-            sheet.offer_way_back("the round" if self._lessons.series else "the lesson")
+            title = "the challenge" if run.lesson.is_challenge else "the lesson"
+            sheet.offer_way_back("the round" if self._lessons.series else title)
         elif len(session.branch):
             sheet.offer_way_back("your run")
         if isinstance(sheet, Overview) and sheet.homework and self._lessons.homework_title:

@@ -4,7 +4,7 @@ import re
 from html import escape
 
 from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.running.move_list import move_sentences
+from raftviz.teaching.lessons.running.move_list import move_lines
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
@@ -44,10 +44,10 @@ class MovesCard(StepCard):
 
     def refresh(self) -> None:
         """Follow the session."""
-        sentences = move_sentences(self._run.observer.count_actions(), self._run.session.moment)
+        lines = move_lines(self._run.observer.count_actions(), self._run.session.moment)
         rows = "".join(
-            f'<tr><td align="right">{number}&nbsp;&nbsp;</td><td>{escape(sentence)}</td></tr>'
-            for number, sentence in enumerate(sentences, 1)
+            f'<tr><td align="right">{number or ""}&nbsp;&nbsp;</td><td>{escape(text)}</td></tr>'
+            for number, text in lines
         )
         set_html(self.lines, f'<table cellspacing="2">{rows}</table>')
-        self.lines.setVisible(bool(sentences))
+        self.lines.setVisible(bool(rows))

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
@@ -41,6 +43,10 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     stops = [_cursor(moves[0].before.raft), *(_cursor(move.after.raft) for move in moves)]
     raft = ContinuationSession(repetition.checker, stops, [move.text for move in moves], secrecy)
     raft.title = home.title
+    is_strict = home.staging.permissions.is_strict
+    permissions = attrs.evolve(raft.staging.permissions, is_strict=is_strict)
+    staging = attrs.evolve(raft.staging, permissions=permissions)
+    raft.spoilers.staged = lambda: staging
     raft.turning_stop = moves.index(turning_move) + 1 if turning_move else 0
     changed = ContinuationSession(home.checker, [_cursor(win.end)] * 2, (), secrecy)
     opening = "The servers now follow Raft's rules, and the same moves are made."

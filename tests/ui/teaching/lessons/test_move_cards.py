@@ -3,12 +3,15 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QAbstractButton
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.rules.commands import open_rules
+from raftviz.ui.teaching.home.controller import HomeController
+from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
 from tests.teaching.lessons.test_move_challenges import challenge_text
 from tests.ui.teaching.lessons.test_challenges import type_action, words
 from tests.ui.user import Person, SharedWindow
@@ -40,7 +43,12 @@ def stored_best(person: Person) -> int:
 
 def test_another_route_with_the_best_known_count_earns_the_star(person: Person) -> None:
     play(person, *WIN)
-    for text in ("The wrong rule", "S4 wins term 1.", "★ Solved in 2 moves", "Best known: 2"):
+    for text in (
+        "The wrong rule",
+        "S4 wins term 1 with the vote of S1.",
+        "★ Solved in 2 moves",
+        "Best known: 2",
+    ):
         assert text in words(person)
     assert stored_best(person) == 2
 
@@ -78,3 +86,35 @@ def test_no_other_kind_of_move_happens(person: Person) -> None:
 def test_the_story_of_the_rule_waits_for_the_win(person: Person, *, is_solved: bool) -> None:
     play(person, *(WIN if is_solved else ()))
     assert (open_rules(person.window.context).verdict is not None) == is_solved
+
+
+def test_copying_the_solution_does_not_improve_an_earlier_result(person: Person) -> None:
+    play(person, *WIN[:2], acts.Request("book Ann", 2), *WIN[2:])
+    person.window.lessons.steps.show_me()
+    person.window.lessons.steps.reset()
+    play(person, *WIN)
+    assert stored_best(person) == 3
+    assert "This result is not saved" in words(person)
+
+
+def test_the_play_bar_counts_again_only_after_the_challenge(person: Person) -> None:
+    play(person, *WIN)
+    assert person.window.play_bar.time.isHidden()
+    person.window.lessons.close()
+    play(person)
+    assert not person.window.play_bar.time.isHidden()
+
+
+def test_the_play_bar_has_no_count_against_raft(person: Person) -> None:
+    play(person, *WIN)
+    person.window.findChildren(QAbstractButton, AGAINST_RAFT)[-1].click()
+    play(person)
+    assert person.window.lessons.side_trips.is_away
+    assert person.window.play_bar.time.isHidden()
+
+
+def test_home_leads_back_to_the_challenge(person: Person) -> None:
+    home = person.window.context.get(HomeController)
+    home.show()
+    buttons = home.page.findChildren(QAbstractButton)
+    assert any("Back to the challenge" in button.text() for button in buttons)
