@@ -172,3 +172,8 @@ def test_a_read_names_its_passenger() -> None:
 
 def test_a_shown_solution_is_compared_with_the_own_one() -> None:
     assert score_words(ActionCount(2, by_lesson=True), known=2, own_best=3)[1] == "Your best: 3"
+
+
+def test_the_voters_answer_in_their_order() -> None:
+    run = played(Elect(1), Elect(2), ReachVoters(2, (1,)), ReachVoters(2, (3,)))
+    assert sentences(run)[-1].endswith("S1 says no. S3 says yes. S2 wins term 1.")

@@ -1,7 +1,7 @@
 """The words for the moves of a challenge, and for their count."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import NamedTuple
 
 import attrs
@@ -135,7 +135,7 @@ def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
     else:
         timeout = move_title(acts.Elect(act.sender), first.before, naming)
         yield f"{timeout}, and asks {naming.names(receivers)}"
-    for is_granted, answer in ((True, "yes"), (False, "no")):
-        if voters := [voter for voter in votes if votes[voter] == is_granted]:
-            yield f"{naming.names(voters)} {'says' if len(voters) == 1 else 'say'} {answer}"
+    for is_granted, group in groupby(votes, votes.get):
+        voters, answer = [*group], "yes" if is_granted else "no"
+        yield f"{naming.names(voters)} {'says' if len(voters) == 1 else 'say'} {answer}"
     yield from wins
