@@ -26,6 +26,13 @@ from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
 from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION
 from raftviz.core.properties.linearizability import key_of_command
+from raftviz.core.properties.losses import (
+    entry_at,
+    holder_and_loser,
+    lacks,
+    lost_entries,
+    witness_and_actor,
+)
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.clients.client import Client
@@ -41,9 +48,6 @@ from raftviz.system.text_rules import elided, for_display
 
 _MOST_VIOLATIONS = 40
 """Only this number of the latest violations is considered."""
-
-_NEARBY = 20
-"""A confirmed command is searched among this number of entries on each side of a violation's index."""
 
 _LONGEST_COMMAND = 16
 
@@ -94,16 +98,6 @@ def _priority(violation: Violation, move_starts: Sequence[int] = ()) -> tuple[in
     return -start, _RANKS.get(violation.property, len(_RANKS)), -violation.event
 
 
-def _entry_at(server: Server | None, index: int) -> Entry | None:
-    entries = server.log.slice_with_compacted(index, index) if server else ()
-    return entries[0] if entries else None
-
-
-def _lacks(server: Server, entry: Entry) -> bool:
-    own = _entry_at(server, entry.index)
-    return own != entry if own else entry.index > server.log.snapshot_index
-
-
 class _Conflict:
     """A violation, seen from a later moment. A method returns ``NO_HARM`` if the history lacks its facts.
 
@@ -114,10 +108,7 @@ class _Conflict:
         self.moment, self.violation, self.index = moment, violation, violation.index
         self.hosts, self.record = moment.state.hosts, moment.branch[violation.event]
         self.mention = moment.naming.mention
-        self.actor = self._server_after(violation.event)
-        self.witness = self._server_after(violation.earlier)
-        if violation.earlier < 0 and (others := violation.servers - {self.record.part}):
-            self.witness = moment.history.host_at(moment.branch, min(others), 0).server
+        self.witness, self.actor = witness_and_actor(moment, violation)
 
     def broken_rule(self) -> Harm:
         """Mark the server that has broken a rule, although no promise may be broken yet."""
@@ -152,7 +143,7 @@ class _Conflict:
         """Mark a committed entry that a leader lacks. The commit can come after the election."""
         if self.actor is None or self.witness is None:
             return NO_HARM
-        holder, leader = sorted((self.witness, self.actor), key=lambda server: server.current_term)
+        holder, leader = holder_and_loser(self.violation, self.witness, self.actor)
         role = self.hosts[leader.id].server.role
         verb = "leads without" if isinstance(role, Leader) else "led without"
         return self._loss(holder, leader, verb)
@@ -171,7 +162,7 @@ class _Conflict:
         loss = self._loss(self.witness, self.actor, "lost")
         key = self._differing_key(self.witness.id, self.actor.id)
         values = self.violation.servers if key else frozenset()
-        rival_receipts = self._receipts(filter(None, [_entry_at(self.actor, self.index)]))
+        rival_receipts = self._receipts(filter(None, [entry_at(self.actor, self.index)]))
         # Two receipts contradict each other if both promise one thing, such as a seat.
         promised = {receipt.result for receipt in loss.receipts} - {"ok"}
         twins = [receipt.contradicted for receipt in rival_receipts if receipt.result in promised]
@@ -194,7 +185,7 @@ class _Conflict:
 
     def different_logs(self) -> Harm:
         """Mark the entries in which two logs differ, although they agree on an index and its term."""
-        if _entry_at(self.actor, self.index) != _entry_at(self.witness, self.index):
+        if entry_at(self.actor, self.index) != entry_at(self.witness, self.index):
             return self._two_entries("stored")
         words, servers = (
             f"same #{self.index}, different #{self.index - 1}",
@@ -220,7 +211,7 @@ class _Conflict:
 
     def executed_twice(self) -> Harm:
         """Mark both entries of a command, and its value if a repetition changes it."""
-        server, second = self.actor, _entry_at(self.actor, self.index)
+        server, second = self.actor, entry_at(self.actor, self.index)
         return self._repetition(server, second) if server and second else NO_HARM
 
     def _seat_too_many(self) -> Harm:
@@ -396,22 +387,15 @@ class _Conflict:
 
     def _loss(self, holder: Server, loser: Server, verb: str) -> Harm:
         """Mark a committed entry and its place in a log that lacks it. Prefer an entry with a receipt."""
-        if (entry := _entry_at(holder, self.index)) is None:
+        if (entry := entry_at(holder, self.index)) is None:
             return NO_HARM
-        last = min(holder.commit_index, self.index + _NEARBY)
-        nearby = holder.log.slice_with_compacted(self.index - _NEARBY, last)
-        kept = {own.command for own in loser.log.slice(self.index - _NEARBY, last + _NEARBY)}
-        lost = [
-            other
-            for other in (entry, *nearby)
-            if _lacks(loser, other) and other.command not in kept
-        ]
+        lost = lost_entries(holder, loser, self.index)
         receipts = self._receipts(lost)
         if receipts:
             entry = next(other for other in lost if other.command == receipts[0].command)
-        is_missing = _lacks(self.hosts[loser.id].server, entry)
+        is_missing = lacks(self.hosts[loser.id].server, entry)
         places = frozenset({(loser.id, entry.index)} if is_missing else ())
-        words = self._words(entry, _entry_at(loser, entry.index))
+        words = self._words(entry, entry_at(loser, entry.index))
         return Harm(
             receipts,
             self._one_copy(entry, holder.id) | self._filled(places),
@@ -434,7 +418,7 @@ class _Conflict:
         )
 
     def _two_entries(self, verb: str) -> Harm:
-        first, second = _entry_at(self.witness, self.index), _entry_at(self.actor, self.index)
+        first, second = entry_at(self.witness, self.index), entry_at(self.actor, self.index)
         if not (self.actor and self.witness and first and second):
             return NO_HARM
         return Harm(
@@ -454,10 +438,6 @@ class _Conflict:
             ),
         )
 
-    def _server_after(self, number: int) -> Server | None:
-        host = self.moment.branch[number].after if 0 <= number < len(self.moment.branch) else None
-        return host.server if isinstance(host, Host) else None
-
     def _receipts(self, entries: Iterable[Entry]) -> tuple[Receipt, ...]:
         """Return the receipt of the first confirmed write among these entries, as a broken one."""
         for entry in filter(self._writes, entries):
@@ -466,7 +446,7 @@ class _Conflict:
         return ()
 
     def _copies(self, entry: Entry, servers: Iterable[int]) -> frozenset[Place]:
-        holders = (server for server in servers if not _lacks(self.hosts[server].server, entry))
+        holders = (server for server in servers if not lacks(self.hosts[server].server, entry))
         return self._filled((server, entry.index) for server in holders)
 
     def _one_copy(self, entry: Entry, preferred: int = 0) -> frozenset[Place]:
@@ -514,7 +494,7 @@ class _Conflict:
             seats = (seat for seat in first if seat in second and first[seat] != second[seat])
             return min(seats, key=lambda seat: (len(seat), seat), default="")
         entries = filter(
-            None, (_entry_at(server, self.index) for server in (self.witness, self.actor))
+            None, (entry_at(server, self.index) for server in (self.witness, self.actor))
         )
         keys = [*filter(None, map(self._key_of, entries))] or sorted({*first, *second})
         return next((key for key in keys if first.get(key) != second.get(key)), "")

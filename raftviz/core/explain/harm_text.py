@@ -50,7 +50,8 @@ def _response(receipt: Receipt, naming: Naming) -> Phrase:
         return say("{who} got {result}", who=who, result=result)
     if verb != "get":
         command = quoted_command(receipt.command.text)
-        return say("{who} got “{result}” for {command}", who=who, result=result, command=command)
+        result = f"“{result}”" if result else "an empty result"
+        return say("{who} got {result} for {command}", who=who, result=result, command=command)
     if isinstance(receipt.machine, SeatsMachine) and result.isdecimal():
         value = f"{counted(int(result), 'seat')} sold"
     elif key:

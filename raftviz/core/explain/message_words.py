@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.member_changes import MemberChanges, changes_in_request
+from raftviz.core.explain.receipts import result_words
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
@@ -334,9 +335,11 @@ def _client_words(moment: Moment, flight: Flight) -> MessageWords:
         return MessageWords(text, _short(command_words(command)))
     assert isinstance(message, raft.ClientResponse)
     is_error = message.result in (INVALID_COMMAND, SESSION_EXPIRED)
-    if is_error or _is_read(moment, _command_of(moment, flight, message.serial)):
+    command = _command_of(moment, flight, message.serial)
+    if is_error or _is_read(moment, command):
         return MessageWords(text, text, is_uncertain=is_error)
-    return MessageWords(text, _short(message.result) or "done")
+    result = result_words(command, message.result) if passenger_of(command) else message.result
+    return MessageWords(text, _short(result) or "done")
 
 
 def _client_text(moment: Moment, flight: Flight) -> str:
@@ -389,9 +392,11 @@ def _result_text(moment: Moment, command: str, result: str) -> str:
     if not command:
         return f"result: {_short(result) or 'none'}"
     if passenger_of(command):
-        return f"ticket: {_short(result)}"
+        return f"ticket: {_short(result)}" if result else result_words(command, result)
     words = _short(command_words(command))
-    return f"ok: {words}" if result == "ok" else f"{words} → {_short(result)}"
+    return (
+        f"ok: {words}" if result == "ok" else f"{words} → {_short(result_words(command, result))}"
+    )
 
 
 def _short(text: str) -> str:

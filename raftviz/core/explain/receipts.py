@@ -7,9 +7,11 @@ import attrs
 
 from raftviz.core.sim.clients.client import Client, is_new_attempt
 from raftviz.core.sim.clients.confirmations import (
+    REFUSALS,
     client_events,
     confirmed_entry,
     is_entry_lost,
+    is_ticket,
     response_in,
 )
 from raftviz.core.sim.events import Delivered
@@ -19,7 +21,6 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import NotLeader
 from raftviz.raft.state_machine import (
-    INVALID_COMMAND,
     SESSION_EXPIRED,
     Machine,
     SeatsMachine,
@@ -27,8 +28,6 @@ from raftviz.raft.state_machine import (
 )
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-
-_REFUSALS = (SESSION_EXPIRED, INVALID_COMMAND)
 
 
 @attrs.frozen
@@ -61,10 +60,10 @@ class Receipt:
         is_count = isinstance(self.machine, SeatsMachine) and self.result.isdigit()
         if is_count and not self.is_broken:  # An old count must not look like a current value.
             return f"read: {self.result} sold", f"read: {self.result}"
-        if self.result in _REFUSALS:
+        if self.result in REFUSALS:
             return self.text, self.result, "error"
         if not self.passenger:
-            return self.text, self.result
+            return self.text, result_words(self.command.text, self.result)
         return (f"{self.passenger} ✗" if self.is_broken else self.passenger,)
 
     @property
@@ -80,7 +79,12 @@ class Receipt:
 
 def ticket_holder(command: str, result: str) -> str:
     """If a response is the ticket for a seat, return the name of its passenger. Otherwise return ""."""
-    return "" if result in _REFUSALS else for_display(passenger_of(command))
+    return for_display(passenger_of(command)) if is_ticket(command, result) else ""
+
+
+def result_words(command: str, result: str) -> str:
+    """Return the result of a command, or words for an empty result."""
+    return result or ("no seat" if passenger_of(command) else "empty")
 
 
 def is_read_result(command: str, result: str) -> bool:
@@ -97,13 +101,14 @@ def is_seat_count(command: str, result: str, machine: Machine | None) -> bool:
 
 def receipt_words(command: str, result: str, machine: Machine | None = None) -> str:
     """Return a response in a few words, such as “ok: x=1” or “read x: 1”."""
+    result = result_words(command, result)
     if result == SESSION_EXPIRED:
         return result
     if is_seat_count(command, result, machine):
         return f"{counted(int(result), 'seat')} sold"
     if is_read_result(command, result):
         _, space, key = command.partition(" ")
-        return for_display(f"read{space}{key}: {result or 'empty'}")
+        return for_display(f"read{space}{key}: {result}")
     if passenger := passenger_of(command):
         return for_display(f"{passenger}: {result}")
     return for_display(f"ok: {command}" if result == "ok" else f"{command} → {result}")

@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.client_operations import ResponseReader
+from raftviz.core.properties.losses import is_ticket_lost
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.scenario.value_types import (
     NUMBER,
@@ -16,7 +17,6 @@ from raftviz.core.scenario.value_types import (
 )
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache
-from raftviz.core.sim.clients.confirmations import is_ticket_lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import members_of
@@ -94,6 +94,12 @@ def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
     if reader is None or reader.branch is not branch:
         reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch, reader)
     return not reader.is_violated(count)
+
+
+def _is_ticket_lost(scene: StateView) -> bool:
+    checker, (branch, count) = scene.watcher, scene.place
+    violations = checker.violations_at(branch, count) if isinstance(checker, Checker) else []
+    return is_ticket_lost(Moment(scene.history, branch, count, scene.time_us), violations)
 
 
 def is_violated(scene: StateView, name: Value) -> Value:
@@ -216,8 +222,8 @@ NAMES: dict[str, Name] = {
         needs_cache=True,
     ),
     "ticket_is_lost": Name(
-        lambda scene: is_ticket_lost(Moment(scene.history, *scene.place, scene.time_us)),
-        "whether a ticket is torn: no server has its booking, or a server has applied another entry at its index",
+        _is_ticket_lost,
+        "whether a ticket is torn: for example, a server has deleted its committed booking, or a later leader lacks it",
         SWITCH,
     ),
     "connected": Name(

@@ -67,12 +67,18 @@ def play(run: LessonRun, moves: Iterator[acts.Action]) -> list[acts.Action]:
 
 def winning_variations(lesson: Lesson, count: int = VARIATIONS) -> Iterator[list[acts.Action]]:
     """Yield the moves of each variation that wins, and differs from the solution."""
-    for seed in range(count):
-        run = LessonRun(lesson)
+    for run, moves in variations(lesson, count):
         solution = [*solution_clicks(run)]
-        made = play(run, _variation(run, solution, Random(f"{lesson.name} {seed}")))
+        made = play(run, moves)
         if run.current.is_done and made != solution[: len(made)]:
             yield made
+
+
+def variations(lesson: Lesson, count: int) -> Iterator[tuple[LessonRun, Iterator[acts.Action]]]:
+    """Yield a new run for each variation, and the moves to play in it."""
+    for seed in range(count):
+        run = LessonRun(lesson)
+        yield run, _variation(run, [*solution_clicks(run)], Random(f"{lesson.name} {seed}"))
 
 
 def _variation(

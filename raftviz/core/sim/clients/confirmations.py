@@ -1,6 +1,5 @@
 """Find the entries whose results clients have received, and whether these entries are lost."""
 
-from collections import Counter
 from collections.abc import Iterator
 
 from raftviz.core.sim.clients.client import Client
@@ -11,7 +10,9 @@ from raftviz.core.sim.repeats import skipped_between
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse
-from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, passenger_of
+
+REFUSALS = (SESSION_EXPIRED, INVALID_COMMAND)
 
 _MOST_EVENTS = 200
 """Only this number of the last events of each client is searched for receipts."""
@@ -20,20 +21,18 @@ _MOST_ENTRIES = 500
 """The entry of a receipt is searched among this number of the last entries."""
 
 
-def is_ticket_lost(moment: Moment) -> bool:
-    """Return whether a confirmed booking is lost, or shares its index with another confirmed entry."""
-    entries = {
-        entry
-        for client in moment.state.clients
-        for number in client_events(moment, client)
-        if (entry := confirmed_entry(moment.branch, number))
-    }
-    at_index = Counter(entry.index for entry in entries)
-    return any(
-        at_index[entry.index] > 1 or is_entry_lost(moment, entry)
-        for entry in entries
-        if passenger_of(entry.text)
-    )
+def is_ticket(command: str, result: str) -> bool:
+    """Return whether a response gives a passenger a seat."""
+    return bool(passenger_of(command) and result) and result not in REFUSALS
+
+
+def confirmations_at(moment: Moment) -> Iterator[tuple[Entry, str]]:
+    """Yield the latest entries whose results the clients have received, with these results."""
+    for client in moment.state.clients:
+        for number in client_events(moment, client):
+            response = response_in(moment.branch[number])
+            if response and (entry := confirmed_entry(moment.branch, number)):
+                yield entry, response[1]
 
 
 def confirmed_entry(branch: Branch, number: int) -> Entry | None:

@@ -15,6 +15,7 @@ from raftviz.core.explain.receipts import (
     last_response,
     last_served,
     receipt_words,
+    result_words,
     ticket_holder,
 )
 from raftviz.core.sim.clients.client import Client
@@ -91,7 +92,7 @@ def _got(moment: Moment, client: Address, command: str, result: str) -> str:
     if not passenger:
         return receipt_words(command, result, moment.history.settings.options.blank.machine)
     is_own = is_named_after(moment.naming.name(client), passenger)
-    return for_display(result) + ("" if is_own else f" for {passenger}")
+    return for_display(result_words(command, result)) + ("" if is_own else f" for {passenger}")
 
 
 def client_states(

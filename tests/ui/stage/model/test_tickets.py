@@ -55,6 +55,16 @@ def test_a_client_shows_a_torn_ticket_exactly_if_its_booking_is_lost():
     assert not any("Bob" in text and "broken" in text for text in words)
 
 
+def test_an_empty_result_is_no_ticket():
+    sold = f'{BOOKED}; copy S1 -> S2 but hold request; request "book Bob" to S1; copy S1 -> S2'
+    deleted = "copy S1 -> S2; release AppendEntries S1 -> S2"
+    moves = f'{sold}; {deleted}; elect S2 with S3; request "book Dan" to S2 from C3'
+    session = board(moves, f"{SEATS}\nvariant unconditional_truncate")
+    state = stage_state(session.moment, session.violations)
+    assert state.clients[-1].words == "Dan then got no seat (broken)"
+    assert logs_table(state, NO_SUBJECT).receipts[-1].labels == ("Dan: no seat", "no seat")
+
+
 def test_a_question_before_terms_keeps_the_tickets_as_they_were():
     moves = f'{BOOKED}; elect S2 with S3; request "book Bob" to S2; whiteboard off'
     moment = board(moves, f"{SEATS}\nvariant ack_before_commit").moment
