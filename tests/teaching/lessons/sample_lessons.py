@@ -183,3 +183,31 @@ The logs match again.
 
 BUG, OTHER = "vote_not_persisted", "no_sessions"
 WITH_BUG = HEAD.replace("start: leader S1 in term 2", f"start: |\n  variant {BUG}\n  timeout S1")
+
+
+def challenge_text(moves: str = "[elect, request, copy]") -> str:
+    return f"""---
+title: Halves
+servers: 4
+seed: 1
+cluster: no_op=off machine=seats
+start: |
+  variant half_of_votes_wins
+  whiteboard on
+challenge: true
+moves: {moves}
+---
+# Halves
+
+> **The wrong rule:** Half of the votes are enough. [Raft's rule](rule:win)
+
+```{{until}} Elect two leaders in one term.
+violated(election_safety)
+```
+
+```{{solution}}
+elect S1
+reach S1 -> S2
+elect S3 with S4
+```
+"""

@@ -16,34 +16,7 @@ from raftviz.teaching.lessons.running.challenge import ActionCount
 from raftviz.teaching.lessons.running.move_list import move_lines, score_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.puzzles.move_count import count_moves, group_moves
-
-
-def challenge_text(moves: str = "[elect, request, copy]") -> str:
-    return f"""---
-title: Halves
-servers: 4
-seed: 1
-cluster: no_op=off machine=seats
-start: |
-  variant half_of_votes_wins
-  whiteboard on
-challenge: true
-moves: {moves}
----
-# Halves
-
-> **The wrong rule:** Half of the votes are enough. [Raft's rule](rule:win)
-
-```{{until}} Elect two leaders in one term.
-violated(election_safety)
-```
-
-```{{solution}}
-elect S1
-reach S1 -> S2
-elect S3 with S4
-```
-"""
+from tests.teaching.lessons.sample_lessons import challenge_text
 
 
 def played(*actions: Action, moves: str = "[elect, request, copy, mishaps]") -> LessonRun:

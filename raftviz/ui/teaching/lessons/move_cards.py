@@ -1,7 +1,10 @@
 """The cards of a challenge that counts moves: its wrong rule and the student's moves."""
 
 import re
+from collections.abc import Iterator
 from html import escape
+
+from PySide6.QtWidgets import QWidget
 
 from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.running.move_list import move_lines
@@ -14,15 +17,23 @@ from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons.cards import StepCard, explanation_label
 from raftviz.ui.teaching.lessons.controller import LessonController
 
+_EMPTY_LINE = re.compile(r"\n\s*\n")
 _QUOTE_MARK = re.compile(r"^ *> ?", re.MULTILINE)
 _TITLED = re.compile(r"\*\*([^*]+):\*\*\s*(.*)", re.DOTALL)
+
+
+def wrong_rule_widgets(prose: Prose, lessons: LessonController, theme: Theme) -> Iterator[QWidget]:
+    """Yield the box with the quotation that begins a text, and then the rest of this text."""
+    quotation, *rest = _EMPTY_LINE.split(prose.text.strip(), maxsplit=1)
+    yield WrongRuleCard(quotation, lessons, theme)
+    yield from (explanation_label(text, lessons, theme, scale=READING_SCALE) for text in rest)
 
 
 class WrongRuleCard(StepCard):
     """Shows a quotation in a box. Bold first words with a colon become its title."""
 
-    def __init__(self, quotation: Prose, lessons: LessonController, theme: Theme) -> None:
-        title, text = "", _QUOTE_MARK.sub("", quotation.text)
+    def __init__(self, quotation: str, lessons: LessonController, theme: Theme) -> None:
+        title, text = "", _QUOTE_MARK.sub("", quotation)
         if titled := _TITLED.fullmatch(text):
             title, text = titled.groups()
         super().__init__(title, explanation_label(text, lessons, theme, scale=READING_SCALE))

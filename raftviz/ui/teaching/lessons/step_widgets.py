@@ -49,7 +49,7 @@ from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
-from raftviz.ui.teaching.lessons.move_cards import MovesCard, WrongRuleCard
+from raftviz.ui.teaching.lessons.move_cards import MovesCard, wrong_rule_widgets
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
@@ -264,7 +264,7 @@ class StepWidgets:
         below = max(tasks, default=0)
         widgets[below:below] = added
         if rule := run.lesson.wrong_rule:
-            widgets.insert(0, WrongRuleCard(rule, self._lessons, self.theme))
+            widgets[:0] = wrong_rule_widgets(rule, self._lessons, self.theme)
 
     def _footnotes(self, run: LessonRun) -> Iterator[QWidget]:
         """Yield the limits of the sliders' model, and a link to each Python exercise of a finished step."""

@@ -5,17 +5,16 @@ import re
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.ui.stage.ring.dialogs import ActPrompt
 from raftviz.ui.teaching.lessons.cards import ActionCounter
-from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.teaching.lessons.sample_lessons import shipped_ids
+from tests.ui.teaching.lessons.challenge_window import place, type_action, words
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -26,17 +25,6 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(Session.of_settings(Settings(seed=4)))
 
 
-def place(person: Person) -> LessonPanel:
-    view = person.window.panels["lessons"].view
-    assert isinstance(view, LessonPanel)
-    return view
-
-
-def words(person: Person) -> str:
-    labels = place(person).findChildren(QLabel)
-    return "\n".join(label.text() for label in labels if label.isVisible())
-
-
 def account(person: Person) -> ActionCounter:
     """Return the widget with the number of actions."""
     return place(person).counter
@@ -44,15 +32,6 @@ def account(person: Person) -> ActionCounter:
 
 def click(button: object) -> None:
     QTest.mouseClick(button, Qt.MouseButton.LeftButton)
-
-
-def type_action(person: Person, text: str) -> None:
-    """Type an action into the dialog that the key : opens."""
-    person.press(":")
-    (prompt,) = (d for d in person.window.findChildren(ActPrompt) if d.isVisible())
-    prompt.line.setText(text)
-    QTest.keyClick(prompt.line, Qt.Key.Key_Return)
-    person.return_to_window()
 
 
 def wait(person: Person) -> None:

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QAbstractButton
+from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
@@ -11,9 +11,10 @@ from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.teaching.home.controller import HomeController
+from raftviz.ui.teaching.lessons.move_cards import WrongRuleCard
 from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
-from tests.teaching.lessons.test_move_challenges import challenge_text
-from tests.ui.teaching.lessons.test_challenges import type_action, words
+from tests.teaching.lessons.sample_lessons import challenge_text
+from tests.ui.teaching.lessons.challenge_window import type_action, words
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -118,3 +119,13 @@ def test_home_leads_back_to_the_challenge(person: Person) -> None:
     home.show()
     buttons = home.page.findChildren(QAbstractButton)
     assert any("Back to the challenge" in button.text() for button in buttons)
+
+
+def test_a_text_after_the_wrong_rule_stands_outside_its_box(person: Person, tmp_path: Path) -> None:
+    text = challenge_text().replace("(rule:win)", "(rule:win)\n\nYou are the network.")
+    (file := tmp_path / "network.md").write_text(text, encoding="utf-8")
+    assert person.window.lessons.open(str(file))
+    person.wait(0.1, frames=1)
+    assert "You are the network." in words(person)
+    for box in person.window.findChildren(WrongRuleCard):
+        assert not any("network" in label.text() for label in box.findChildren(QLabel))
