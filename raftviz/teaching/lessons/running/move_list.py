@@ -125,7 +125,7 @@ def _sentences(parts: Sequence[PlayedMove]) -> Iterator[str]:
         result = PlayedMove(first.first, whole, end) if rests(end) else None
         yield str(move_title(whole, first.before, naming, result))
     elif isinstance(act, acts.ReachVoters):
-        yield f"{naming.name(act.sender)} asks {naming.names(receivers)}"
+        yield f"{naming.name(resolve(first.before, act.sender))} asks {naming.names(receivers)}"
     elif not (receivers and records[0].has(START_ELECTION)):
         yield from map(_action_sentence, parts)
     elif wins and votes and all(votes.values()):
