@@ -116,10 +116,9 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "committed",
-        "A committed [entry] is in the [log] of the [leader] that commits it, and of all leaders of "
-        "later terms. So servers can [apply] it. "
-        "The leader commits an entry of its own [term] when a [majority] stores it. All earlier "
-        "entries are then committed, too.",
+        "When a [leader] has counted a [majority] of copies of an [entry] of its own [term], this entry "
+        "and all before it are committed. The leaders of all later terms have these entries, so servers "
+        "can [apply] them.",
         "§5.3, §5.4.2",
         ("commit", "commits", "commitment"),
     ),
