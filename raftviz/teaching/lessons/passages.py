@@ -69,6 +69,11 @@ def is_timeless(blocks: Sequence[Block]) -> bool:
 
 def folded_line(blocks: Iterable[Block]) -> str:
     """Return the words of these blocks as one line of plain text."""
+    return " ".join(plain_paragraphs(blocks)) or "Illustration"
+
+
+def plain_paragraphs(blocks: Iterable[Block]) -> list[str]:
+    """Return the paragraphs and the sentences of these blocks without markup."""
     texts = []
     for block in blocks:
         match block:
@@ -79,4 +84,13 @@ def folded_line(blocks: Iterable[Block]) -> str:
                 texts.append(block.sentence)
             case Question():
                 texts.append(block.question)
-    return " ".join(" ".join(texts).split()) or "Illustration"
+    return [" ".join(text.split()) for text in texts if text.strip()]
+
+
+def has_only_words(block: Block) -> bool:
+    """Return whether plain paragraphs can show a block. They cannot show code, a table or an image."""
+    if not isinstance(block, Prose):
+        return is_work(block)
+    tokens = markdown().parse(block.text)
+    kinds = {part.type for token in tokens for part in (token, *(token.children or ()))}
+    return kinds.isdisjoint({"fence", "code_block", "table_open", "image"})

@@ -13,7 +13,6 @@ import attrs
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.session.state_cursor import StateCursor
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault, PointerWarning
@@ -29,7 +28,7 @@ from raftviz.ui.base.widgets.markdown import pointers_in_html
 from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.lessons.pointed_places import pointed_places
+from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
 
 _LAYOUT_ROUNDS = 3
@@ -145,12 +144,7 @@ class PointerCheck:
 
     def _fits(self, link: str) -> bool:
         pointer = read_pointer(link, self._lesson.servers)
-        if pointer.fact is None:
-            return bool(pointed_places(pointer, self._window.stage))
-        session = self._window.controller.session
-        return pointer.fact.holds(
-            StateCursor(session.history, session.branch, session.count, session.count)
-        )
+        return pointer_holds(pointer, self._window.stage, self._window.controller.session)
 
     def _is_crowded_out(self, pointer: TextPointer) -> bool:
         """Return whether a drawn state machine has a value, for which earlier releases may have had room."""

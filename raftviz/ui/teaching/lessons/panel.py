@@ -74,7 +74,7 @@ class LessonPanel(View):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._segments = StepIndicator(lessons.steps.go)
         self.series_bar = series_bar()
-        self._page = StepPage(lessons, context.session)
+        self._page = StepPage(lessons, context.session, context.get(Stage))
         self.empty = text_label("No lesson is open. Choose one from the course.", tone="muted")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.buttons = StepButtons(context.actions, self._go_on, lessons.moves.undo)

@@ -12,6 +12,8 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD
+from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
@@ -57,6 +59,15 @@ def pointed_places(pointer: TextPointer, stage: Stage) -> list[PointedPlace]:
     search = _StageSearch(pointer, server, stage, moment)
     found += _in_window(map(PointedPlace, search.in_cards()), stage.logs.viewport())
     return [*found, *_in_window(search.on_ring(picture), stage.canvas)]
+
+
+def pointer_holds(pointer: TextPointer, stage: Stage, session: Session) -> bool:
+    """Return whether the thing is drawn, or the fact is true at the displayed moment."""
+    if pointer.fact is None:
+        return bool(pointed_places(pointer, stage))
+    return pointer.fact.holds(
+        StateCursor(session.history, session.branch, session.count, session.count)
+    )
 
 
 def _buttons(pointer: TextPointer, window: QWidget) -> Iterator[PointedPlace]:

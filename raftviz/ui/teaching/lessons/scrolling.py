@@ -1,6 +1,6 @@
 """Keep the open task or question in view if a passage is too long for the column."""
 
-from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QCursor, QFocusEvent, QKeyEvent, QPalette, QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QLabel, QScrollArea, QWidget
 
@@ -114,6 +114,27 @@ class StepArea(StretchingPageArea):
         width = self.width() - self.verticalScrollBar().sizeHint().width() - _MARGIN
         card = max(self.pinned.heightForWidth(width), self.pinned.height())
         return card + self.more.sizeHint().height() + 2 * _MARGIN
+
+    def room_for(self, widget: QWidget) -> QSize:
+        """Return the largest size that a widget of the page can have without making anything scroll."""
+        layout = page.layout() if (page := self.widget()) else None
+        assert layout is not None
+        room = self.contentsRect().size().shrunkBy(layout.contentsMargins())
+        # The result must not depend on whether the scroll bar is shown, or both would alternate.
+        width = room.width() - self.verticalScrollBar().sizeHint().width()
+        height = room.height() - _MARGIN
+        for item in filter(None, map(layout.itemAt, range(layout.count()))):
+            other = item.widget()
+            if other is widget or item.isEmpty():
+                continue
+            if isinstance(other, StretchingPageArea):
+                height -= other.maximumHeight()
+            elif item.hasHeightForWidth():
+                height -= item.heightForWidth(width)
+            else:
+                height -= item.sizeHint().height()
+            height -= layout.spacing()
+        return QSize(width, height)
 
     def set_crowded(self, *, crowded: bool) -> None:
         """Set whether a card that the student has opened takes room. Then the task matters more than the text."""

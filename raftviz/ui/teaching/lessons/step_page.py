@@ -1,11 +1,13 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
-from PySide6.QtCore import Qt, QTimer
+from PySide6.QtCore import QCoreApplication, QEvent, Qt, QTimer
 from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
 
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.slide_text import SlideText
+from raftviz.teaching.lessons.pointers import read_pointer
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.announcements import announce, is_reader_active, visible_texts
@@ -15,11 +17,13 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
+from raftviz.ui.teaching.lessons.folded_lines import EARLIER, FoldedLine, FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import first_tries
 from raftviz.ui.teaching.lessons.page_zoom import PageZoom
+from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
 from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
@@ -39,9 +43,9 @@ _WITHOUT_STAGE = 1.5
 class StepPage(StepArea):
     """Replaces its widgets when the step changes, and enlarges them for a projector."""
 
-    def __init__(self, lessons: LessonController, session: SessionController) -> None:
+    def __init__(self, lessons: LessonController, session: SessionController, stage: Stage) -> None:
         super().__init__()
-        self._lessons, self._session = lessons, session
+        self._lessons, self._session, self._stage = lessons, session, stage
         self.widgets = StepWidgets(lessons, session)
         self.shown: tuple[object, ...] = ()
         """The state for which the widgets were created."""
@@ -52,6 +56,10 @@ class StepPage(StepArea):
         self._folding = Folding((), (), ())
         self.setAccessibleName("Current step")
         self.resized.connect(self.enlarge)
+        self.resized.connect(self._fit_earlier)
+        self.resized.connect(self._request_fit)
+        session.state_changed.connect(self._request_fit)
+        stage.canvas.renewed.connect(self._follow_stage)
         lessons.audience.poll_wanted.connect(self._focus_poll)
         lessons.audience.event_told.connect(self._tell_event)
         session.state_changed.connect(self._show_time)
@@ -84,6 +92,8 @@ class StepPage(StepArea):
         focus, page = self.window().focusWidget(), self._fill_page(widgets)
         before, folding = self._folding, run.folding
         self._folding = folding
+        self._fit_earlier(is_new=True)
+        self._request_fit()
         if same_step and folding == before:
             page.adjustSize()
             self.verticalScrollBar().setValue(at)
@@ -99,6 +109,43 @@ class StepPage(StepArea):
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _follow_stage(self) -> None:
+        """During playback, links are tested after events, and not for each frame."""
+        if not self._session.session.playback.playing:
+            self._request_fit()
+
+    def _request_fit(self) -> None:
+        """Qt merges these requests. They arrive after the stage has changed, and before it is painted."""
+        if self.findChild(FoldedLines):
+            QCoreApplication.postEvent(self, QEvent(QEvent.Type.LayoutRequest))
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Fit the earlier texts again if the page or the picture has changed."""
+        if event.type() == QEvent.Type.LayoutRequest:
+            self._fit_earlier()
+        return super().event(event)
+
+    def _fit_earlier(self, *, is_new: bool = False) -> None:
+        """Keep the earlier texts whole while they have room and their links hold."""
+
+        def may_stay(line: FoldedLine) -> bool:
+            # During playback, a text would open and fold with each message at which it points.
+            may_open = is_new or not self._session.session.playback.playing
+            return (line.is_whole or may_open) and all(map(self._holds, line.links))
+
+        for lines in self.findChildren(FoldedLines):
+            if lines.title == EARLIER:
+                lines.fit(self.room_for(lines), may_stay)
+
+    def _holds(self, link: str) -> bool:
+        if (run := self._lessons.run) is None:
+            return False
+        try:
+            return pointer_holds(read_pointer(link, run.lesson.servers), self._stage, run.session)
+        except ScriptError:  # The check of the lesson reports this link.
+            return False
 
     def _scroll_to_notice(self, run: LessonRun, widgets: list[QWidget], *, same_step: bool) -> None:
         """Show a new hint, or what stands below a question. A class cannot scroll there."""

@@ -46,7 +46,7 @@ from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import decide_card
-from raftviz.ui.teaching.lessons.folded_lines import FoldedLines
+from raftviz.ui.teaching.lessons.folded_lines import EARLIER, FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.move_cards import MovesCard, wrong_rule_widgets
@@ -185,7 +185,7 @@ class StepWidgets:
             for text in folding.folded
             if text not in folding.later and any(blocks[at] is not rule for at in text.blocks)
         ]
-        for title, texts in (("Earlier", earlier), ("Later", [*folding.later])):
+        for title, texts in ((EARLIER, earlier), ("Later", [*folding.later])):
             if texts:
                 yield FoldedLines(title, texts, run, self._lessons)
 

@@ -7,6 +7,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonText
+from raftviz.ui.teaching.lessons.step_page import StepPage
 from tests.course import shipped_lessons
 from tests.ui.shell.lesson_layout import LONG, file_with, view_of
 from tests.ui.teaching.lessons.walk import walk_checks as checks
@@ -85,6 +86,13 @@ def test_the_first_lesson_fails_if_nothing_folds(shared_window, monkeypatch):
     view_of(person, first.name)
     walk = LessonWalk(person.window, LessonText.read(first.path))
     assert any(walk.faults([checks.WordsPointAtWhatIsDrawn]))
+
+
+def test_a_whole_text_with_a_stale_link_is_noticed(failed_checks, monkeypatch):
+    monkeypatch.setattr(StepPage, "_holds", lambda *_: True)
+    body = "\n# Crash\n\n[S1 runs](fact:not crashed(S1)).\n\n"
+    task = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
+    assert failed_checks(body + task + BODY) == {checks.WholeTextsHoldAndFit}
 
 
 def test_a_step_that_is_not_stored_is_noticed(failed_checks, monkeypatch):

@@ -1,8 +1,12 @@
 """What must hold while a student plays a shipped lesson. To attach a check, add its class to ``CHECKS``."""
 
+from raftviz.teaching.lessons.parsing.pointer_marks import pointers_in
 from raftviz.teaching.lessons.passages import is_narration
+from raftviz.teaching.lessons.pointers import read_pointer
 from raftviz.teaching.lessons.questions import Question
 from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
+from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
+from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.shell.lesson_layout import corner_of_main_button, sentences_outside_column
 from tests.ui.stage.resting.picture_check import faults
@@ -38,6 +42,25 @@ class WordsPointAtWhatIsDrawn(WalkCheck):
 
     def at_end(self):
         return map(str, self._check.faults_of_hints())
+
+
+class WholeTextsHoldAndFit(WalkCheck):
+    """An earlier text that is whole has no stale link, and does not make the column scroll."""
+
+    def at_rest(self, _picture):
+        run, page = self.window.lessons.run, self.window.panels["lessons"].view._page
+        whole = [line for line in page.findChildren(FoldedLine) if line.is_whole]
+        if whole and (pixels := page.verticalScrollBar().maximum()):
+            yield f"the column scrolls by {pixels} pixels"
+        for block in (
+            run.current.block_at(at) for line in whole for at in line.passage_text.blocks
+        ):
+            for link, _ in pointers_in(block.text if is_narration(block) else block.linked_text):
+                pointer = read_pointer(link, run.lesson.servers)
+                if not pointer_holds(pointer, self.window.stage, run.session):
+                    yield f"the text in line {block.line} is whole, but “{link}” is stale"
+
+    while_exploring = at_rest
 
 
 class StepOpensAtItsTop(WalkCheck):
@@ -131,6 +154,7 @@ CHECKS = (
     StageShowsItsPoint,
     NothingHiddenIsSpoken,
     WordsPointAtWhatIsDrawn,
+    WholeTextsHoldAndFit,
     StepOpensAtItsTop,
     TaskIsInView,
     StageKeepsItsSize,
