@@ -10,7 +10,7 @@ function orderedChoices({ choices, orders }, student) {
   return orders[sum % orders.length].map((value) => choices.find((choice) => choice.value === value));
 }
 
-const containsChoice = (question, answer, value) => (question.kind === "several" ? Boolean(answer & value) : answer === value);
+const containsChoice = (question, answer, value) => (question.kind === "several" && value ? Boolean(answer & value) : answer === value);
 const listed = (words) => [words.slice(0, -1).join(", "), words.at(-1)].filter(Boolean).join(" and ");
 
 /** Return an answer in a few words, such as "entries 4 and 5 of S2", as marked_words in pointing.py does. */
@@ -159,7 +159,7 @@ class StepView {
   /** Let the student mark an answer, and then confirm it. The picture takes the marks if it shows all choices. */
   ask(at, unfolded) {
     const { question, rest } = this.parts[at];
-    const { choices, kind, unmarked = null } = question;
+    const { choices, kind, none = null } = question;
     const buttons = [];
     let marked;
     const give = () => {
@@ -167,7 +167,7 @@ class StepView {
       this.play(at, true);
     };
     const confirm = button("button.primary.confirm", onFirstTap(give));
-    const isDrawn = ({ value }) => value === unmarked || rest?.targets.some((target) => target.value === value);
+    const isDrawn = ({ value }) => value === none || rest?.targets.some((target) => target.value === value);
     const isOnPicture = Boolean(question.instruction) && choices.every(isDrawn);
     const mark = (answer) => {
       marked = answer;
@@ -175,21 +175,29 @@ class StepView {
       for (const choice of buttons) {
         const isReached = { from: +choice.value > marked, "up to": +choice.value < marked }[question.reach];
         choice.setAttribute("aria-pressed", containsChoice(question, marked, +choice.value));
-        choice.classList.toggle("reached", Boolean(marked !== unmarked && isReached));
+        choice.classList.toggle("reached", Boolean(marked !== null && marked !== none && +choice.value !== none && isReached));
       }
       Object.assign(confirm, { textContent: marked === null ? "Answer" : `Answer: ${answerWords(question, marked)}`, disabled: marked === null });
     };
     const buttonOf = (name, { value, text }, label = text) => {
-      const toggled = () => (isOnPicture && marked === value ? unmarked : value);
-      const choice = Object.assign(button(name, () => mark(kind === "several" ? marked ^ value : toggled()), label), { value });
+      const toggled = () => {
+        if (value === none) return none;
+        if (kind === "several") return marked ^ value || null;
+        return isOnPicture && marked === value ? null : value;
+      };
+      const choice = Object.assign(button(name, () => mark(toggled()), label), { value });
       choice.setAttribute("aria-label", text);
       buttons.push(choice);
       return choice;
     };
     const rows = isOnPicture ? [] : orderedChoices(question, this.student).map((choice) => buttonOf(question.isCode ? "button.code" : "button", choice));
+    if (none !== null && !rows.some((row) => +row.value === none)) {
+      const words = answerWords(question, none);
+      rows.push(buttonOf("button", { value: none, text: words[0].toUpperCase() + words.slice(1) }));
+    }
     if (kind === "number") {
-      const field = Object.assign(element("input"), { inputMode: "numeric", placeholder: "0", value: this.marks.get(at) || "" });
-      field.oninput = () => mark(/^\s*(\d{0,6}|1000000)\s*$/.test(field.value) ? +field.value : null);
+      const field = Object.assign(element("input"), { inputMode: "numeric", value: this.marks.get(at) ?? "" });
+      field.oninput = () => mark(/^\s*(\d{1,6}|1000000)\s*$/.test(field.value) ? +field.value : null);
       field.addEventListener("keydown", (event) => event.key === "Enter" && confirm.click());
       rows.push(element("label", "Your answer as a number", field));
     }
@@ -198,7 +206,8 @@ class StepView {
       kind === "decide" && element("p.you", question.you),
       question.premises && element("p", question.premises),
       element("p.asked", element("b", question.text)),
-      isOnPicture ? element("p.muted", question.instruction) : Object.assign(element("div.choices", ...rows), { tabIndex: -1 }),
+      isOnPicture && element("p.muted", question.instruction),
+      rows.length > 0 && Object.assign(element("div.choices", ...rows), { tabIndex: -1 }),
       element("p.confirming", confirm),
       kind === "decide" && element("details", element("summary", "Describe the picture in words"), question.facts),
     );
@@ -206,7 +215,7 @@ class StepView {
     if (rest) this.stage.show(rest, null, isOnPicture && targetOf);
     this.tell(unfolded, [card]);
     this.later.hidden = !this.links.later;
-    mark(this.marks.get(at) ?? unmarked);
+    mark(this.marks.get(at) ?? null);
     this.offer(this.links.nextText, null);
   }
 

@@ -545,8 +545,10 @@
     };
     // If readers mark several objects, the answer is the sum of their values, which are powers of two.
     let marked = 0;
+    const confirm = Object.assign(button("button", () => choose(marked), "Answer with the marked ones"), { disabled: true });
     const toggle = (made, value) => {
       marked ^= value;
+      confirm.disabled = !marked;
       made.setAttribute("aria-pressed", made.classList.toggle("chosen"));
     };
     const buttons = choices.map(([value, text]) => {
@@ -555,7 +557,7 @@
       if (isToggle) made.setAttribute("aria-pressed", false);
       return made;
     });
-    if (passage.isSeveral) buttons.push(button("button", () => choose(marked), "Answer with the marked ones"));
+    if (passage.isSeveral) buttons.push(confirm);
     if (!choices.length) {
       const input = Object.assign(element("input"), { type: "text", inputMode: "numeric", size: 6 });
       input.setAttribute("aria-label", "Your answer as a number");

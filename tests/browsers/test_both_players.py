@@ -110,11 +110,13 @@ def window_screen(person: Person) -> Screen:
     judged = (card for card in cards if isinstance(card, VerdictCard) or card.is_finished)
     step, forms = run_of(person).current, widgets(person, AnswerForm)
     lists = (form for form in forms if isinstance(form, ListForm))
+    choices = [button for form in lists for button in form.buttons.values()]
+    choices += [form.none_button for form in forms if form.none_button]
     return Screen(
         step.step.title,
         [*map(verdict_of, judged)],
         step.question.question if forms else "",
-        [button.text() for form in lists for button in form.buttons.values()],
+        [button.text() for button in choices],
         [*leading_buttons(person)],
         person.window.panels["lessons"].view.sentence.text,
         [*filter(None, map(explanation_of, widgets(person, DecidedCard)))],
@@ -129,8 +131,7 @@ def mark_answer(person: Person, *, is_right: bool) -> list[float]:
     correct = run.questions.correct_answer(question).value
     others = question.choices(run.lesson.settings.servers) or [correct + 1]
     value = correct if is_right else next(other for other in others if other != correct)
-    if value == form.value:
-        return []
+    assert not form.confirm.isEnabled(), "an answer is chosen in advance"
     form.mark(value)
     if isinstance(form, NumberForm):
         return [value]

@@ -379,6 +379,7 @@ def test_a_step_shows_the_bars_of_its_clients_as_far_as_it_has_played(browser, t
 def test_readers_mark_several_servers_and_then_answer(browser, tmp_path):
     shared = shared_step(sample_lessons.lesson(point_lessons.SERVERS, point_lessons.HEAD), 0)
     browser.open(write_page(tmp_path / "a.html", shared))
+    assert browser.texts(".choices button:disabled") == ["Answer with the marked ones"]
     for text in ("S1", "S2", "S4", "S2", "Answer with the marked ones"):
         browser.click(".choices button", text)
     browser.wait_until(lambda: browser.text(".verdict"))

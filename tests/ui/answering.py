@@ -17,7 +17,9 @@ def open_form(widget: QWidget) -> AnswerForm:
 def give_answer(widget: QWidget, answer: float | str) -> None:
     """Mark and confirm the answer with this value, or the answer of a list with this text."""
     form = open_form(widget)
-    if isinstance(form, ListForm):
+    if form.none_button and answer == (form.answers.none if isinstance(form, PictureForm) else 0):
+        form.none_button.click()
+    elif isinstance(form, ListForm):
         by_text = {button.text(): button for button in form.buttons.values()}
         (by_text | form.buttons)[answer].click()
     elif isinstance(form, PictureForm):

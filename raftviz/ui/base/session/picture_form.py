@@ -21,13 +21,13 @@ class PictureAnswers:
     """The objects that a student can mark, with their values, and a function that returns an answer's text.
 
     If the student can mark ``several`` objects, the answer is the sum of their values, which are powers of two.
-    ``unmarked`` is the answer without a mark, if there is one.
+    If the student can choose none of them, ``none`` is the value of this answer.
     """
 
     values: Mapping[Picked, float]
     words: Callable[[float], str]
     several: bool = False
-    unmarked: float | None = None
+    none: float | None = None
     reach: Reach = "one"
 
     def objects(self, answer: float | None) -> frozenset[Picked]:
@@ -96,7 +96,7 @@ class PictureForm(AnswerForm):
         mark: Mark,
         on_answer: Callable[[float], object],
     ) -> None:
-        super().__init__(mark, answers.words, on_answer, answers.unmarked)
+        super().__init__(mark, answers.words, on_answer, answers.none)
         self.answers, self.lease = answers, StageLease(controller, self)
         self.instruction = _Instruction(instruction)
         self.instruction.reached.connect(controller.picture_focus_wanted)
@@ -113,7 +113,10 @@ class PictureForm(AnswerForm):
             self.mark(None if own == self.value else own)
 
     def _take_focus(self, forward: bool) -> None:  # noqa: FBT001 - the direction of Tab
-        """Continue the order of Tab from the instruction."""
+        """Continue the order of Tab from the instruction. After a mark, go straight to its confirmation."""
+        if forward and self.value is not None:
+            self.confirm.setFocus(Qt.FocusReason.TabFocusReason)
+            return
         self.instruction.setFocus(Qt.FocusReason.OtherFocusReason)
         self.instruction.focusNextPrevChild(forward)
 

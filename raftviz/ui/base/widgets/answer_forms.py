@@ -52,7 +52,8 @@ class _ConfirmButton(WrappingButton):
 class AnswerForm(QWidget):
     """A form that ends with the button that says the marked answer.
 
-    ``words`` returns the text of an answer. ``unmarked`` is the answer without a mark, if there is one.
+    No answer is marked in advance. ``words`` returns the text of an answer. If the student can choose none of
+    the objects, ``none`` is the value of this answer, which gets a row of its own.
     """
 
     def __init__(
@@ -60,15 +61,21 @@ class AnswerForm(QWidget):
         mark: Mark,
         words: Callable[[float], str],
         on_answer: Callable[[float], object],
-        unmarked: float | None = None,
+        none: float | None = None,
     ) -> None:
         super().__init__()
-        self._mark, self._words, self._on_answer, self._unmarked = mark, words, on_answer, unmarked
+        self._mark, self._words, self._on_answer, self._none = mark, words, on_answer, none
+        self.none_button: WrappingButton | None = None
         self._is_quiet = False
 
     def _arrange(self, *parts: Item) -> None:
         """Place the parts above the button. The button is created last, so that Tab reaches it last."""
         column = column_layout(self, *parts, margins=0, spacing=8)
+        if self._none is not None:
+            self.none_button = choice_button(self._words(self._none).capitalize())
+            self.none_button.setCheckable(True)
+            self.none_button.clicked.connect(self._mark_none)
+            column.addWidget(self.none_button)
         self.confirm = _ConfirmButton()
         self.confirm.clicked.connect(self._confirm)
         column.addLayout(row_layout(None, self.confirm, None, margins=0))
@@ -77,12 +84,15 @@ class AnswerForm(QWidget):
     @property
     def value(self) -> float | None:
         """The answer that the button gives."""
-        return self._unmarked if self._mark.value is None else self._mark.value
+        return self._mark.value
 
     def mark(self, value: float | None) -> None:
         """Mark another answer, or none."""
         self._mark.value = value
         self._show_mark()
+
+    def _mark_none(self) -> None:
+        self.mark(self._none)
 
     def hide_button_until_marked(self) -> None:
         """Leave out the button while nothing is marked, for a class that votes by hand."""
@@ -97,8 +107,11 @@ class AnswerForm(QWidget):
         )
         button.setAccessibleName(text)
         button.setEnabled(value is not None)
-        button.setHidden(self._is_quiet and self._mark.value is None)
+        button.setHidden(self._is_quiet and value is None)
         button.updateGeometry()
+        if self.none_button:
+            self.none_button.setChecked(value == self._none)
+            self.none_button.setHidden(self._is_quiet and value is None)
 
     def _confirm(self) -> None:
         if (value := self.value) is not None:
@@ -154,12 +167,12 @@ class NumberForm(AnswerForm):
     """A field for a whole number."""
 
     def __init__(self, mark: Mark, on_answer: Callable[[float], object]) -> None:
-        super().__init__(mark, "{:.0f}".format, on_answer, unmarked=0.0)
+        super().__init__(mark, "{:.0f}".format, on_answer)
         less = option_button("−", lambda: self.number.step(-1), "Decrease by 1")
         number = self.number = NumberInput(_LARGEST_NUMBER)
         more = option_button("+", lambda: number.step(1), "Increase by 1")
         number.setAccessibleName("Your answer as a number")
-        number.setValue(int(mark.value or 0))
+        number.setText("" if mark.value is None else f"{mark.value:.0f}")
         self._arrange(row_layout(None, less, number, more, None, margins=0))
-        number.textChanged.connect(lambda: self.mark(float(number.value())))
+        number.textChanged.connect(lambda text: self.mark(float(number.value()) if text else None))
         number.returnPressed.connect(self.confirm.click)

@@ -28,8 +28,8 @@ from raftviz.ui.base.widgets.labels import (
 from raftviz.ui.base.widgets.layouts import column_layout
 
 INSTRUCTIONS = {
-    DELETE: "Click the first one in your log, or leave the log as it is.",
-    COMMIT: "Click that entry on your card, or leave the card as it is.",
+    DELETE: "Click the first one in your log, or choose:",
+    COMMIT: "Click that entry on your card, or choose:",
 }
 
 
@@ -106,7 +106,7 @@ class DecisionCard(QWidget):
 
 
 def entry_answers(decision: OpenDecision) -> PictureAnswers:
-    """Return the entries with which the student deletes or commits. Without a mark, nothing changes."""
+    """Return the entries with which the student deletes or commits."""
     *indexes, nothing = decision.answers
     me, message = decision.server, decision.flight.message
     terms = {entry.index: entry.term for entry in me.log if entry.index in indexes}
@@ -117,7 +117,7 @@ def entry_answers(decision: OpenDecision) -> PictureAnswers:
     return PictureAnswers(
         {PickedEntry(me.id, at, terms[at]): at for at in sorted(terms)},
         lambda answer: none if answer == nothing else f"{reach} entry {answer:.0f}",
-        unmarked=nothing,
+        none=nothing,
         reach=reach,
     )
 

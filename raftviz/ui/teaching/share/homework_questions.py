@@ -88,7 +88,7 @@ class HomeworkQuestions:
             "rightWords": correct_words(answer),
             "orders": not targets and [question.order(str(at)) for at in range(PAGE_ORDERS)],
             "instruction": point_instruction(question, servers) if targets else "",
-            "unmarked": 0 if question.kind in ("several", "number") else None,
+            "none": 0 if question.kind == "several" else None,
             "isCode": question.about_bug == "code",
         }
 
@@ -122,7 +122,7 @@ class HomeworkQuestions:
             "premises": " ".join(map(str, decision_text.unseen_facts(decision, question.servers))),
             "facts": " ".join(question.facts[1:]),
             "instruction": INSTRUCTIONS.get(decision.name),
-            "unmarked": entries and entries.unmarked,
+            "none": entries and entries.none,
             "reach": entries and entries.reach,
         }
 

@@ -49,17 +49,36 @@ def press(*keys: Qt.Key) -> None:
         QTest.keyClick(QApplication.focusWidget(), key)
 
 
-def test_the_card_has_one_button_which_says_the_marked_answer(person: Person) -> None:
-    (button,) = card(person).findChildren(QPushButton)
+def test_the_last_button_says_the_marked_answer(person: Person) -> None:
+    _, button = card(person).findChildren(QPushButton)
     texts = [button.text()]
     for server in (3, 2, 3):
         person.click_server(server)
         texts.append(button.text())
-    assert texts == ["Answer: none", "Answer: S3", "Answer: S2 and S3", "Answer: S2"]
+    assert texts == ["Answer", "Answer: S3", "Answer: S2 and S3", "Answer: S2"]
 
 
-def test_without_a_mark_the_answer_is_none_of_them(person: Person) -> None:
+def test_without_a_mark_the_button_gives_no_answer(person: Person) -> None:
     open_form(person.window).confirm.click()
+    assert answers(person) == []
+
+
+def test_the_choice_none_replaces_the_marks(person: Person) -> None:
+    person.click_server(2)
+    give_answer(person.window, 0)
+    assert answers(person) == [0]
+
+
+def test_a_mark_replaces_the_choice_none(person: Person) -> None:
+    form = open_form(person.window)
+    form.none_button.click()
+    person.click_server(2)
+    assert (form.none_button.isChecked(), form.value) == (False, 2)
+
+
+def test_the_keyboard_reaches_the_choice_none(person: Person) -> None:
+    person.window.panels["lessons"].view.focus_step()
+    press(Qt.Key.Key_Tab, Qt.Key.Key_Tab, Qt.Key.Key_Space, Qt.Key.Key_Tab, Qt.Key.Key_Return)
     assert answers(person) == [0]
 
 
@@ -70,7 +89,7 @@ def test_the_keyboard_marks_on_the_picture_and_then_confirms(person: Person) -> 
 
 
 def test_shift_and_tab_lead_from_the_button_through_the_picture_to_the_text(person: Person) -> None:
-    open_form(person.window).confirm.setFocus()
+    open_form(person.window).none_button.setFocus()
     press(Qt.Key.Key_Backtab)
     assert person.window.canvas.hasFocus()
     press(Qt.Key.Key_Backtab)
@@ -141,7 +160,7 @@ def load(person: Person, path: Path, text: str) -> None:
     ("step", "clicks", "answer"),
     [
         (ENTRIES.replace("where:", "you: S2\nwhere:"), [1, 4, 8, 1], 12),
-        (ENTRIES.replace("where:", "you: S2\nwhere:"), [], 0),
+        (ENTRIES.replace("where:", "you: S2\nwhere:"), [1, 0], 0),
         (MESSAGES.replace("where:", "you: S4\nwhere:"), [0, 2], 2),
         (SERVERS + "\n```{watch}\nhide: other_servers\n```\n", [2, 4], 6),
     ],
@@ -151,7 +170,7 @@ def test_objects_that_the_stage_hides_are_a_list(person, tmp_path, step, clicks,
     load(person, tmp_path, HEAD + step)
     form = open_form(person.window)
     for value in clicks:
-        form.buttons[value].click()
+        form.buttons.get(value, form.none_button).click()
     form.confirm.click()
     assert answers(person) == [answer]
 
