@@ -11,7 +11,10 @@ from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary, name_of
 
 ARCHIVED = ("first", "second", "third", "fourth", "fifth")
-"""The editions that stored files name, the oldest first. A sixth archive serves only ``{stops} current``."""
+"""The editions that stored files name, the oldest first."""
+
+UNNAMED_EDITIONS = ("eighth", "sixth")
+"""The archives for ``{stops} current`` and for places without the text of their lesson, the latest first."""
 
 
 def first_edition(name: str, step: str = "") -> tuple[str, str] | None:

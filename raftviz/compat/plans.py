@@ -1,14 +1,14 @@
 """Find the lesson for which a plan of an earlier release has chosen its stops.
 
 Such a plan only links to the lesson. It names an edition, as in ``{stops} edition 4``. Otherwise, numbered stops
-belong to the second edition, and named stops to the fifth. ``{stops} current`` can belong to the sixth.
+belong to the second edition, and named stops to the fifth. ``{stops} current`` can belong to a later one.
 """
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from raftviz.compat.archived_lessons import ARCHIVED, archived_text, linked_lesson
+from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, linked_lesson
 from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary
 
 _EDITION = re.compile(r" ?edition ([2-5])$")
@@ -20,12 +20,13 @@ def without_edition(heading: str) -> str:
     return _EDITION.sub("", heading)
 
 
-def text_of_current_stops(link: str) -> str:
-    """Return the text of a linked lesson in the sixth edition, or an empty text if that lacks it or its step."""
+def texts_of_current_stops(link: str) -> Iterator[str]:
+    """Yield the archived texts of a linked lesson that have the linked step, the latest first."""
     name, _, step = link.partition("#")
-    _, text = linked_lesson("sixth", name, step) or ("", "")
-    lacks_step = text and step and lesson_summary(Path(name), text).ids.step_index(step) is None
-    return "" if lacks_step else text
+    for edition in UNNAMED_EDITIONS:
+        _, text = linked_lesson(edition, name, step) or ("", "")
+        if text and (not step or lesson_summary(Path(name), text).ids.step_index(step) is not None):
+            yield text
 
 
 def text_of_stops(link: str, heading: str, stops: Collection[str]) -> str:

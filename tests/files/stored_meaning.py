@@ -22,9 +22,9 @@ from raftviz.teaching.exams.question_part import ExamPart
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.editions import edition_of
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.carried_places import find_place
 from raftviz.teaching.lessons.progress.resuming import resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -128,7 +128,7 @@ def reviews(store: ProgressStore) -> list[Any]:
 
 def resumed_work(store: ProgressStore, text: LessonText) -> dict[str, Any] | None:
     """Return what the current student finds in a half-done lesson, or None if the moves are lost."""
-    place = store.place(text.name, edition_of(text.data))
+    place = find_place(store, text)
     run = place and resumed_run(text.parse_with_pictures(), place)
     if run is None:
         return None

@@ -6,12 +6,13 @@ Base64. The files stay in memory: their names are never used as paths.
 
 import base64
 from collections.abc import Mapping, Sequence
+from functools import partial
 from pathlib import Path
 
 import attrs
 
 from raftviz.compat.archived_lessons import first_edition
-from raftviz.compat.plans import text_of_current_stops, text_of_stops
+from raftviz.compat.plans import text_of_stops, texts_of_current_stops
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.teaching.classes.class_plan import FILE, Slide, lesson_directive
 from raftviz.teaching.classes.stop_choices import read_choices
@@ -64,13 +65,13 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
     return GeneratedLesson(slide.lesson_name, lambda: text) if text else None
 
 
-def lesson_before_update(slide: Slide, source: LessonSource) -> GeneratedLesson | None:
-    """Return the archived lesson for which ``{stops} current`` may have been written. Raises ScriptError."""
+def lessons_before_updates(slide: Slide, source: LessonSource) -> list[GeneratedLesson]:
+    """Return the archived lessons for which ``{stops} current`` may have been written. Raises ScriptError."""
     choices = read_choices(slide.stops)
     if not (choices.is_current and isinstance(source, Path) and catalog.is_bundled(source)):
-        return None
-    text = text_of_current_stops(slide.lesson)
-    return GeneratedLesson(slide.lesson_name, lambda: text) if text else None
+        return []
+    texts = texts_of_current_stops(slide.lesson)
+    return [GeneratedLesson(slide.lesson_name, partial(str, text)) for text in texts]
 
 
 def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLesson | None:

@@ -12,8 +12,8 @@ from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, lesson_directive
 from raftviz.teaching.classes.embedded_files import (
     file_directives,
-    lesson_before_update,
     lesson_of_stops,
+    lessons_before_updates,
 )
 from raftviz.teaching.classes.lesson_stops import preparing_best_edition
 from raftviz.teaching.classes.needed_files import picture_paths
@@ -29,7 +29,7 @@ def lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]
     if {*name} & {*"/\\.:"}:  # A plan from a stranger must not read other files.
         raise ScriptError(f"“{name}” is not the name of a lesson")
     lesson = LessonText.read(lesson_of_stops(slide) or catalog.find_lesson(name, folders, step))
-    if lesson_before_update(slide, lesson.source):
+    if lessons_before_updates(slide, lesson.source):
         lesson = result_of(preparing_best_edition(slide, lesson.source)).text or lesson
     text, shown = decode_text(lesson.data, kind="lesson"), lesson.parse_with_pictures().pictures
     pictures = picture_paths(text, lesson.path.parent) if lesson.path else ()

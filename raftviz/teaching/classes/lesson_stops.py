@@ -14,8 +14,8 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.embedded_files import (
     embedded_lesson,
     homework_lesson,
-    lesson_before_update,
     lesson_of_stops,
+    lessons_before_updates,
 )
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slider_stops import slider_lesson, with_slider_stops
@@ -53,13 +53,14 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
 def preparing_best_edition(
     slide: Slide, source: LessonSource
 ) -> Generator[None, None, PreparedSlide]:
-    """Prepare a slide with this lesson, or with the archived one if that restores named stops and loses none."""
+    """Prepare a slide with this lesson, or with an archived one if that restores named stops and loses none."""
     prepared = yield from _preparing(slide, source)
-    archived = lesson_before_update(slide, source)
-    if archived and (missing := (yield from _missing_names(slide, prepared))):
+    for archived in lessons_before_updates(slide, source):
+        if not (missing := (yield from _missing_names(slide, prepared))):
+            break
         earlier = yield from _preparing(slide, archived)
         if (yield from _missing_names(slide, earlier)) < missing:
-            return earlier
+            prepared = earlier
     return prepared
 
 

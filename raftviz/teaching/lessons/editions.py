@@ -10,7 +10,7 @@ from functools import lru_cache
 from hashlib import blake2b
 from typing import TYPE_CHECKING
 
-from raftviz.compat.archived_lessons import first_edition
+from raftviz.compat.archived_lessons import UNNAMED_EDITIONS, archived_text, first_edition
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.final_test.numbers import is_frozen_test, number_of_test
 from raftviz.teaching.lessons.parsing.window_marks import in_window
@@ -51,6 +51,16 @@ def edition_of(data: bytes, *, with_questions: bool = True) -> str:
     return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
 
 
+def edition_of_step(lesson: "Lesson", number: int) -> tuple[str, ...]:
+    """Return a hash of the directives of the step with this index, and the ids of its questions."""
+    step, *later = lesson.steps[number:]
+    lines = decode_text(lesson.data, len(lesson.data), "lesson").splitlines()
+    own = lines[step.line : later[0].line - 1 if later else None]
+    # A reworded question gets a line with the id that it has always had.
+    text = "\n".join(("---", "---", *(line for line in own if not line.startswith("id:"))))
+    return edition_of(text.encode()), *(question.id for question in step.predictions)
+
+
 @lru_cache(maxsize=8)
 def evenly_spaced(data: bytes) -> bytes:
     """Return a lesson without indentation and with single spaces, for a hash that no spacing changes."""
@@ -86,6 +96,12 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
             yield f"{{{name}}} {rest}" if is_kept else ""
         elif _HEADING.match(line):
             yield "#"
+
+
+def archived_edition(name: str, edition: str) -> bytes:
+    """Return the text of this edition of a lesson, or an empty text if the latest archives lack it."""
+    texts = (archived_text(archive, name).encode() for archive in UNNAMED_EDITIONS)
+    return next((data for data in texts if edition_of(data) == edition), b"")
 
 
 def work_keys(lesson: "Lesson") -> WorkKeys:

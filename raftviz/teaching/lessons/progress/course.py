@@ -97,7 +97,7 @@ def course_item(
     """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
     progress = store.standing(ids)
     step = next((at for at, id_ in enumerate(ids.steps) if id_ not in progress.steps), 0)
-    # A run of another edition cannot continue.
+    # Only a replay can tell whether a run of another edition continues, and this list must be fast.
     if shown := store.shown_steps(ids):
         with suppress(KeyError, ValueError, OSError, ScriptError):
             step = ids.steps.index(shown[edition_of(data())])

@@ -4,7 +4,7 @@ If the place is missing or cannot be replayed, the lesson opens at the first unf
 """
 
 import json
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
@@ -28,6 +28,10 @@ class LessonPlace(NamedTuple):
     """The ids of the questions that a class or a solution has answered."""
     warned: tuple[str, ...]
     """The ids of the questions that the student has answered about a changed cluster."""
+    carried: tuple[str, ...] = ()
+    """See ``RunProgress.carried``."""
+    text: str = ""
+    """The text of the lesson, with which the moves can be replayed after a change. Earlier releases omit it."""
 
     def to_json(self) -> str:
         """Return the place as a JSON list of its fields."""
@@ -37,8 +41,9 @@ class LessonPlace(NamedTuple):
     def from_json(cls, text: str) -> "LessonPlace | None":
         """Return the place that ``to_json`` has converted, or None if the text is damaged."""
         try:
-            step, draw, moves, way, hints, *lists = json.loads(text)
+            step, draw, moves, way, hints, *rest = json.loads(text)
             (way,) = moves_from_json([way])
-            return cls(step, int(draw), moves_from_json(moves), way, int(hints), *map(tuple, lists))
+            fields: list[Any] = [*map(tuple, rest[:5]), *map(str, rest[5:])]
+            return cls(step, int(draw), moves_from_json(moves), way, int(hints), *fields)
         except (ValueError, TypeError, OverflowError):
             return None

@@ -7,6 +7,7 @@ what the student has seen, so the place also says which steps and answers were n
 from contextlib import suppress
 
 from raftviz.core.session.undo import Cursor
+from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import LessonMove
@@ -54,6 +55,8 @@ def place_of(run: LessonRun) -> LessonPlace | None:
         skipped=tuple(at for at, step in steps.items() if step.is_skipped),
         not_own=tuple(answer.question.id for answer in answers if not answer.is_own),
         warned=tuple(answer.question.id for answer in answers if answer.was_warned),
+        carried=run.progress.carried,
+        text=decode_text(run.lesson.data, len(run.lesson.data), "lesson"),
     )
 
 
@@ -62,6 +65,7 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
     if place.draw != lesson.draw:
         return None
     run, player = LessonRun(lesson), MovePlayer(extends=True)
+    run.progress.carried = place.carried
     try:
         for move in place.moves:
             _play(run, player, move, place)

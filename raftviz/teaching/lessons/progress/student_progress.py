@@ -236,11 +236,10 @@ class ProgressStore:
         done = self.standing(lesson).steps
         return next((at for at, step in enumerate(lesson.steps) if step not in done), 0)
 
-    def place(self, lesson: str, edition: str) -> LessonPlace | None:
-        """Return where the student has left this edition of a lesson, or None."""
-        query = "SELECT run FROM place WHERE student = ? AND lesson = ? AND edition = ?"
-        rows = self._file.execute(query, self.student, lesson, edition)
-        return LessonPlace.from_json(rows[0][0]) if rows else None
+    def places(self, lesson: str) -> dict[str, LessonPlace]:
+        """Return where the student has left each edition of a lesson, the latest place first."""
+        rows = self._select("edition, run FROM place", LessonIds(lesson), "ORDER BY rowid DESC")
+        return {edition: place for edition, run in rows if (place := LessonPlace.from_json(run))}
 
     def shown_steps(self, lesson: LessonIds) -> dict[str, str]:
         """Return the editions of a lesson that the student has left, each with the id of the step."""

@@ -29,14 +29,14 @@ def record_work(store: ProgressStore, run: LessonRun) -> None:
     if not (step.answers or step.wrong_tries or step.done_tasks):
         return
     keys = work_keys(lesson)
-    stored = store.evidence.stored(keys)
+    settled = {*store.evidence.stored(keys), *run.progress.carried}
     counts = step.is_done or not lesson.is_challenge
-    tasks = (id_ for id_ in step.done_task_ids if counts and id_ not in stored)
+    tasks = (id_ for id_ in step.done_task_ids if counts and id_ not in settled)
     tries = {id_: (FirstTry(), step.log.moves) for id_ in tasks}
     answers = [(wrong_try.answer, wrong_try.moves) for wrong_try in step.wrong_tries]
     answers += [(answer, step.log.moves) for answer in step.answers.values()]
     for answer, moves in answers:
-        if (id_ := answer.question.id) in stored or id_ in tries:
+        if (id_ := answer.question.id) in settled or id_ in tries:
             continue
         if not answer.is_own and not run.is_slide:
             store.evidence.forfeit(keys, [id_], Forfeit.VOTE)

@@ -61,6 +61,8 @@ class RunProgress:
     """The votes that a teacher has entered, by the indexes of the step and of the question's block."""
     latest_success: Cursor | None = None
     """The position at which the student finished the latest task."""
+    carried: tuple[str, ...] = ()
+    """The ids of the answers and tasks from another edition of the lesson. They never count for homework."""
 
     @property
     def current(self) -> StepProgress:

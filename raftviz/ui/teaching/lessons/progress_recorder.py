@@ -63,14 +63,15 @@ class ProgressRecorder:
         return self.store.first_unfinished_step(lesson.ids)
 
     def place(self, text: "LessonText") -> LessonPlace | None:
-        """Return where the student has left this edition of a lesson, or None.
+        """Return where the student has left a lesson, or None.
 
         Raises LessonNotFoundError if the file contains no text.
         """
+        from raftviz.teaching.lessons.progress.carried_places import find_place
         from raftviz.teaching.lessons.source import errors_of
 
         with errors_of(text.source):
-            return self.store.place(text.name, edition_of(text.data))
+            return find_place(self.store, text)
 
     def save_place(self, run: "LessonRun", text: "LessonText") -> None:
         """Store where the student is, if this has changed."""

@@ -104,8 +104,15 @@ def test_a_preview_does_not_resume(in_step_2, path) -> None:
     assert in_step_2.run.number == 0
 
 
-def test_another_edition_opens_at_the_first_unfinished_step(in_step_2, path) -> None:
+def test_a_change_in_another_step_keeps_the_answer_and_gives_no_points(in_step_2, path) -> None:
+    in_step_2.steps.answer(1)
     path.write_text(TEXT + CRASH.replace("# ", "# Again: ", 1), encoding="utf-8")
+    (answer,) = reopen(in_step_2).current.answers.values()
+    assert (answer.value, answer.is_own, earned(in_step_2)) == (1, True, 0)
+
+
+def test_a_changed_step_opens_at_the_first_unfinished_step(in_step_2, path) -> None:
+    path.write_text(TEXT + CRASH.replace("# ", "", 1), encoding="utf-8")
     run = reopen(in_step_2)
     assert (run.number, run.steps[0].is_skipped) == (1, True)
 
@@ -114,7 +121,7 @@ def test_moves_that_do_not_fit_lead_to_the_first_unfinished_step(in_step_2, path
     store, edition = in_step_2.progress.store, edition_of(path.read_bytes())
     in_step_2.close()
     store.set_place(
-        "own", edition, store.place("own", edition)._replace(moves=(LessonMove("next", 9),))
+        "own", edition, store.places("own")[edition]._replace(moves=(LessonMove("next", 9),))
     )
     in_step_2.resume(str(path))
     assert in_step_2.run.number == 1

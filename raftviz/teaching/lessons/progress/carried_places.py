@@ -1,0 +1,121 @@
+"""Carry a student's place over to a changed lesson, if the step and its starting position are the same.
+
+The moves have a meaning only for the former text. So this module replays them there, and repeats them step by
+step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
+"""
+
+from contextlib import suppress
+
+import attrs
+
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.editions import archived_edition, edition_of, edition_of_step
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.progress.evidence import LessonMove
+from raftviz.teaching.lessons.progress.evidence_replay import REPLAY_ERRORS, MovePlayer
+from raftviz.teaching.lessons.progress.place import LessonPlace
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
+
+
+def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
+    """Return the student's place in this edition, or else the latest place that can be carried over to it."""
+    places = store.places(text.name)
+    own = places.get(edition_of(text.data))
+    if text.path is None:  # In an assignment, the student must be able to earn all points.
+        return None if own and own.carried else own
+    if own:
+        return own
+    for edition, place in places.items():
+        with suppress(LessonNotFoundError, *REPLAY_ERRORS):
+            data = place.text.encode() or archived_edition(text.name, edition)
+            former = resumed_run(LessonText(text.source, data, place.draw).parse(), place)
+            lesson = attrs.evolve(text, draw=place.draw).parse()
+            if former and (carried := _carried(former, place.way, lesson)):
+                return carried
+    return None
+
+
+def _carried(former: LessonRun, way: LessonMove, lesson: Lesson) -> LessonPlace | None:
+    """Return the place in the lesson that equals the end of the former run, or None."""
+    left, last = former.current, lesson.ids.step_index(former.current.step.id)
+    if last is None or left.is_solved_by_lesson or former.number < max(former.steps):
+        return None
+    if not _is_unchanged(former.lesson, left, lesson, last):
+        return None
+    run = LessonRun(lesson)
+    while run.number < last:
+        _pass_step(former, run)
+    step = run.current
+    if _cluster(former, left.student_start) != _cluster(run, step.student_start):
+        return None
+    _repeat(left, run)
+    if _cluster(former, left.log.end) != _cluster(run, step.log.end):
+        return None
+    place = place_of(run)
+    return place and place._replace(way=_shifted(way, left, step), hints=left.hints)
+
+
+def _is_unchanged(former: Lesson, left: StepProgress, lesson: Lesson, number: int) -> bool:
+    if (former.rules, former.hidden_variant) != (lesson.rules, lesson.hidden_variant):
+        return False
+    at = former.ids.steps.index(left.step.id)
+    return edition_of_step(former, at) == edition_of_step(lesson, number)
+
+
+def _pass_step(former: LessonRun, run: LessonRun) -> None:
+    """Go to the next step with the student's moves, or else with the solution. A changed step counts as skipped."""
+    step, number = run.current, run.number
+    if left := next((old for old in former.steps.values() if old.step.id == step.step.id), None):
+        is_own = not left.is_solved_by_lesson and _is_unchanged(
+            former.lesson, left, run.lesson, number
+        )
+        step.is_skipped = step.is_solved_by_lesson = not is_own
+        with suppress(*REPLAY_ERRORS):
+            _repeat(left, run)
+    if not run.next():
+        run.go(number + 1)
+
+
+def _repeat(left: StepProgress, run: LessonRun) -> None:
+    """Perform the moves of a former step in the current step. In a skipped step, give the correct answers."""
+    step, player = run.current, MovePlayer(extends=True)
+    for former_move in left.log.moves[len(left.first_moves) :]:
+        move = _shifted(former_move, left, step)
+        if step.is_skipped and move.kind == "answer" and step.question:
+            move = move._replace(value=run.questions.correct_answer(step.question).value or 0)
+        player.play(run, [move])
+    for answer, former_answer in zip(step.answers.values(), left.answers.values(), strict=False):
+        answer.by_lesson = step.is_skipped or not former_answer.is_own
+        answer.was_warned = former_answer.was_warned
+    if not step.is_skipped:
+        answered = (answer.question.id for answer in step.answers.values())
+        run.progress.carried += (*answered, *step.done_task_ids)
+
+
+def _shifted(move: LessonMove, left: StepProgress, step: StepProgress) -> LessonMove:
+    """Return a move of a former step for a step that can begin after more or fewer events."""
+    events = step.student_start.count - left.student_start.count
+    delay_us = int(step.student_start.time_us) - int(left.student_start.time_us)
+    if move.kind == "observe":
+        move = move._replace(value=max(0, move.value + events), last=max(0, move.last + events))
+    return move._replace(
+        kept=max(0, move.kept + events),
+        actions=tuple(
+            action._replace(events=action.events + events, time_us=action.time_us + delay_us)
+            for action in move.actions
+        ),
+        events=move.events + events,
+        time_us=move.time_us + delay_us,
+    )
+
+
+def _cluster(run: LessonRun, at: Cursor) -> object:
+    """Return the servers and the network at a position, without its time."""
+    moment = Moment(run.session.history, at.branch, at.count, int(at.time_us))
+    servers = [(host.server, host.status) for host in moment.state.hosts.values()]
+    return servers, moment.network, len(moment.state.flights)

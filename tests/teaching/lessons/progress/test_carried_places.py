@@ -1,0 +1,121 @@
+"""A half-done step keeps its moves when another step changes, and homework keeps its points."""
+
+from pathlib import Path
+
+import pytest
+
+from raftviz.teaching.lessons.editions import edition_of, work_keys
+from raftviz.teaching.lessons.progress.carried_places import find_place
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
+from tests.teaching.lessons.progress.student import Student
+
+HEAD = "---\ntitle: A\nservers: 5\nseed: 7\nstart: leader S1 in term 2\n---\n"
+
+
+def question(text: str) -> str:
+    return f"```{{predict}} {text}\n- [ ] Yes\n- [x] No\n```\n"
+
+
+def task(server: str) -> str:
+    return f"```{{until}} Crash it.\ncrashed({server})\n```\n```{{solution}}\ncrash {server}\n```\n"
+
+
+FIRST = "# First\n\nA text.\n" + question("Is S1 down?") + task("S5")
+LEFT = "# Left\n\nA text.\n" + question("And now?") + task("S4")
+LAST = "# Last\n\nA text.\n"
+ADDED = "# Added\n\nA text.\n" + question("Really?")
+LONGER = FIRST + LEFT + ADDED + LAST
+
+
+def text_of(body: str) -> LessonText:
+    return LessonText(Path("own.md"), (HEAD + body).encode())
+
+
+def leave(student: Student) -> None:
+    student.save()
+    student.store.set_place("own", edition_of(student.run.lesson.data), place_of(student.run))
+
+
+def resume(student: Student, body: str) -> None:
+    text = text_of(body)
+    student.run = resumed_run(text.parse(), find_place(student.store, text))
+    leave(student)
+
+
+@pytest.fixture
+def student() -> Student:
+    """A student who has made a detour in the first step, and a mistake and a move in the second one."""
+    student = Student(text_of(FIRST + LEFT + LAST).parse())
+    student.answer(1)
+    student.wait(30_000)
+    student.crash(2, 5)
+    student.run.next()
+    student.answer(0)
+    student.crash(3)
+    leave(student)
+    return student
+
+
+KEPT = {
+    "later step added": LONGER,
+    "earlier step added": ADDED + FIRST + LEFT + LAST,
+    "earlier step changed": FIRST.replace("Yes", "Sure") + LEFT + LAST,
+    "more events before": FIRST + "```{do}\nheal\n```\n" + LEFT + LAST,
+    "step inherited": LONGER.replace("# Left", "# Heir {#heir #left}"),
+    "question reworded": FIRST + LEFT.replace("And now?", "Now?\nid: and-now") + LAST,
+}
+LOST = {
+    "other task": FIRST + LEFT.replace("S4", "S1") + LAST,
+    "other question": LONGER.replace("And now?", "Why?"),
+    "other start": FIRST + "```{do}\ncrash S1\n```\n" + LEFT + LAST,
+    "step removed": FIRST + LAST,
+}
+
+
+@pytest.mark.parametrize("change", KEPT)
+def test_an_unchanged_step_keeps_its_answer_and_its_move(student, change):
+    resume(student, KEPT[change])
+    (answer,), hosts = student.run.current.answers.values(), student.run.session.moment.state.hosts
+    assert (answer.value, answer.is_own, hosts[3].is_up) == (0, True, False)
+
+
+@pytest.mark.parametrize("change", LOST)
+def test_a_changed_step_has_no_place(student, change):
+    assert find_place(student.store, text_of(LOST[change])) is None
+
+
+def test_an_answer_in_a_changed_earlier_step_is_not_the_students_own(student):
+    resume(student, KEPT["earlier step changed"])
+    assert [answer.is_own for answer in student.run.steps[0].answers.values()] == [False]
+
+
+def test_carried_work_is_no_evidence_even_after_another_pause(student):
+    resume(student, LONGER)
+    resume(student, LONGER)
+    student.run.go(0)
+    student.save()
+    assert not student.store.evidence.stored(work_keys(student.run.lesson))
+
+
+@pytest.mark.parametrize("change", KEPT)
+def test_only_later_work_counts(student, change):
+    resume(student, KEPT[change])
+    student.crash(4)
+    result = student.replayed()
+    assert (len(result.tasks), result.answers, result.problem) == (1, {}, "")
+
+
+@pytest.mark.parametrize("has_resumed", [False, True])
+def test_an_assignment_asks_carried_questions_again(student, has_resumed):
+    if has_resumed:
+        resume(student, LONGER)
+    assigned = LessonText.read(GeneratedLesson("own", lambda: HEAD + LONGER))
+    assert find_place(student.store, assigned) is None
+
+
+@pytest.mark.parametrize("text", ["", "no lesson"])
+def test_a_place_without_its_lesson_is_ignored(student, text):
+    ((edition, place),) = student.store.places("own").items()
+    student.store.set_place("own", edition, place._replace(text=text))
+    assert find_place(student.store, text_of(LONGER)) is None
