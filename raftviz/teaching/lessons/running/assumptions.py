@@ -29,6 +29,7 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.blocks import Hint, Prose, StatementBlock, Task
 from raftviz.teaching.lessons.model import LessonStep
 from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
+from raftviz.teaching.lessons.passages import is_timeless
 from raftviz.teaching.lessons.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 from raftviz.teaching.lessons.running.explanations import (
@@ -192,8 +193,10 @@ class AssumptionGuard:
     def fits_start(self, number: int, step: StepProgress) -> bool:
         """Return whether a step has begun with the picture that its author saw.
 
-        If the step names no server, the servers may have swapped their parts.
+        If the step names no server, the servers may have swapped their parts. A summary fits any picture.
         """
+        if _is_general(step.step):
+            return True
         if not self.has_student_acted or not (assumed := self._assumed_at((number, None))):
             return True
         text = " ".join(_texts(step.step))
@@ -291,6 +294,13 @@ class AssumptionGuard:
         while place not in self._assumed and (found := next(self._solved, None)):
             self._assumed.setdefault(*found)
         return self._assumed.get(place)
+
+
+def _is_general(step: LessonStep) -> bool:
+    """Return whether a step, such as a summary, neither uses the cluster nor refers to its picture."""
+    if not is_timeless(step.blocks) or step.all(StatementBlock) or step.labels:
+        return False
+    return not any(SERVER.search(text) or TERM.search(text) for text in _texts(step))
 
 
 def _texts(step: LessonStep) -> Iterator[str]:

@@ -153,6 +153,23 @@ def test_the_words_of_a_step_without_work_are_true_after_a_detour():
     assert run.session.moment.state.hosts[3].is_up
 
 
+@pytest.mark.parametrize(
+    ("text", "stays"),
+    [
+        ("A majority is enough.", True),
+        ("[All servers run](fact:followers == 4).", False),
+        ("This is term 1.", False),
+        ("Time passes.\n\n```{do}\nrun 1ms\n```", False),
+        ("See the voter.\n\n```{labels}\nS3: the voter\n```", False),
+    ],
+)
+def test_a_summary_keeps_the_students_cluster_unless_it_refers_to_the_picture(text, stays):
+    run = start_lesson(f"{WAIT}\n# Summary\n\n{text}\n", FIVE)
+    act(run, Crash(3), Request("a=1"))
+    assert run.next_without_detour()
+    assert run.session.moment.state.hosts[3].is_up != stays
+
+
 @pytest.mark.parametrize(("text", "crashed"), [("A follower is down.", 2), ("S5 is down.", 5)])
 def test_the_students_choice_stays_unless_the_next_step_names_a_server(text, crashed):
     run = start_lesson(f"{ANY_FOLLOWER}\n# Read\n\n{text}\n", FIVE)
