@@ -102,3 +102,11 @@ def test_served_passengers_leave_the_row_except_the_last():
     sales = "".join(f"; request book P{at} from C{at}; copy S1 -> S2" for at in range(2, 10))
     clients = stage_state(board(SOLD + sales, SEATS).moment).clients
     assert [client.name for client in clients if not client.has_left] == ["P9"]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_a_torn_ticket_stands_among_the_others_although_commits_are_hidden():
+    run = step_of("replicating-a-command", "an-entry")
+    run.solve(run.current.step)
+    state = stage_state(run.session.moment, run.session.violations)
+    assert [ticket.passenger for ticket in logs_table(state, NO_SUBJECT).receipts] == ["Ann", "Bob"]

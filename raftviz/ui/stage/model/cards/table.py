@@ -342,7 +342,9 @@ def _shows_receipts(state: StageState) -> bool:
     if moment.history.settings.options.machine != "seats":
         return state.is_whiteboard and "commits" in state.details
     is_short = state.is_whiteboard or moment.committed.last_index <= _MOST_TICKETS
-    return is_short and ("commits" in state.details or moment.secrecy.hides_terms)
+    # A torn ticket is always drawn. Alone in the row, it would seem to be the only ticket.
+    joins_torn = bool(state.harm.receipts) and not question_hides_commits(state)
+    return is_short and ("commits" in state.details or moment.secrecy.hides_terms or joins_torn)
 
 
 def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
