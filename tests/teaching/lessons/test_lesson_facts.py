@@ -12,6 +12,7 @@ from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind, deleted_entries
+from raftviz.core.sim.actions.types import Request
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.teaching.lessons.catalog import LessonFile, find_lesson, read_file
@@ -223,3 +224,18 @@ def test_an_early_commit_is_red_only_with_its_harm_while_commits_are_hidden() ->
     assert not harm_at(run.session.moment, run.session.violations)
     run.solve(run.current.step)
     assert harm_at(run.session.moment, run.session.violations)
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_second_ticket_for_a_seat_arrives_even_after_another_sale() -> None:
+    run = step_of("why-agree", "servers-that-decide-alone")
+    run.session.dispatch(Request("book Kim", 1, client=7))
+    run.solve(run.current.step)
+    assert holds(run, "answered == 4")
+    assert not run.blocks.failures
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_lesson_about_replication_ends_with_one_leader_and_without_the_lost_entry() -> None:
+    run = step_of("replicating-a-command", "what-you-have-seen")
+    assert holds(run, 'leaders == 1 and copies("book Eve") == 0')

@@ -48,7 +48,7 @@ def test_a_client_is_neutral_before_a_later_step_reuses_it():
     assert run.session.moment.naming.name(-1) == "C1"
 
 
-@pytest.mark.parametrize(("removed", "client"), [("^$", 6), (r" from C\d", 1)])
+@pytest.mark.parametrize(("removed", "client"), [("^$", 7), (r" from C\d", 1)])
 @pytest.mark.usefixtures("shipped")
 def test_a_copy_in_homework_reserves_clients_only_in_the_shipped_edition(removed, client, tmp_path):
     text = (LESSONS / "06-replicating-a-command.md").read_text(encoding="utf-8")
