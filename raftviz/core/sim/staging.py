@@ -1,5 +1,7 @@
 """The audience of a run, and what this place permits. Each ``Moment`` carries both, beside its ``Secrecy``."""
 
+from typing import NamedTuple
+
 import attrs
 
 ServerLabels = tuple[tuple[int, str], ...]
@@ -30,6 +32,21 @@ ONLY_WATCHING = Permissions("this story can only be watched")
 IN_RECORDING = Permissions("a recording cannot be changed")
 
 
+class StoredEntry(NamedTuple):
+    """An entry in the log of one server."""
+
+    server: int
+    log_index: int
+    term: int
+
+
+class VerdictMarks(NamedTuple):
+    """The verdict on a decision stands after this number of ``events``, and its rule has compared ``entries``."""
+
+    events: int
+    entries: frozenset[StoredEntry]
+
+
 @attrs.frozen
 class Staging:
     """The audience of a run, and its part in the run. It hides no answer."""
@@ -44,11 +61,16 @@ class Staging:
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
     permissions: Permissions = ALL_PERMITTED
     labels: ServerLabels = ()
+    verdicts: tuple[VerdictMarks, ...] = ()
 
     @property
     def hides_moves(self) -> bool:
         """Whether the audience only watches: a lesson waits, or the stage shows what a decision causes."""
         return bool(self.permissions.refusal)
+
+    def compared_at(self, count: int) -> frozenset[StoredEntry]:
+        """Return the entries that the latest verdict after ``count`` events marks."""
+        return dict(self.verdicts).get(count, frozenset())
 
     def label_of(self, server: int) -> str:
         """Return the author's label of a server, or an empty text."""

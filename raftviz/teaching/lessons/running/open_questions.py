@@ -5,9 +5,11 @@ from functools import lru_cache
 
 import attrs
 
+from raftviz.core.sim.decisions.compared_entries import compared_entries
 from raftviz.core.sim.details import DetailChange, Details
+from raftviz.core.sim.history import History
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging
+from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging, VerdictMarks
 from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.mentions import points_at_messages
 from raftviz.teaching.lessons.pointing import (
@@ -17,6 +19,7 @@ from raftviz.teaching.lessons.pointing import (
     without_answers,
 )
 from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.deciding_event import stop_of
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 
@@ -47,7 +50,9 @@ def continued_question(progress: StepProgress) -> Question | None:
     return question if question and question.own_server == server else None
 
 
-def staging_of(progress: StepProgress, permissions: Permissions = ALL_PERMITTED) -> Staging:
+def staging_of(
+    history: History, progress: StepProgress, permissions: Permissions = ALL_PERMITTED
+) -> Staging:
     """Return the student's part in a step."""
     return Staging(
         _own_server(progress),
@@ -55,6 +60,13 @@ def staging_of(progress: StepProgress, permissions: Permissions = ALL_PERMITTED)
         is_lesson=True,
         permissions=permissions,
         labels=progress.step.labels,
+        verdicts=tuple(
+            VerdictMarks(
+                stop_of(history, answer) or answer.count, compared_entries(answer.decision)
+            )
+            for answer in progress.answers.values()
+            if answer.decision
+        ),
     )
 
 

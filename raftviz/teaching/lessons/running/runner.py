@@ -131,11 +131,11 @@ class LessonRun:
     def staging(self) -> Staging:
         """The student's part in the current step. On a slide, actions happen in a copy, so all are permitted."""
         if self.is_slide:
-            return staging_of(self.current)
+            return staging_of(self.session.history, self.current)
         permissions = Permissions(
             self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.counts_moves
         )
-        staging = staging_of(self.current, permissions)
+        staging = staging_of(self.session.history, self.current, permissions)
         if self.session.count < min(self.current.student_start.count, self.current.position.count):
             staging = attrs.evolve(staging, labels=())  # The roles begin with the step.
         # A passage before the decision keeps the ring with which the student has read it.

@@ -141,9 +141,8 @@ def _solved_part(
             session.spoilers.details,
             session.spoilers.given,
         )
-        return StepPart(
-            blocks, positions, result, secrecy, staging_of(progress), answer, deciding is not None
-        )
+        staging = staging_of(session.history, progress)
+        return StepPart(blocks, positions, result, secrecy, staging, answer, deciding is not None)
     result, branch = progress.position, progress.done_tasks.get(at, start.cursor).branch
     shared = max(start.cursor.count, result.branch.shared_with(branch))
     if result.branch is not branch and len(branch) > shared:  # A later block has gone back in time.

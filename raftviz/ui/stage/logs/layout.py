@@ -217,6 +217,7 @@ def grid_basis(table: LogsTable) -> object:
     return (
         table.extent,
         named,
+        focus.of_verdict,
         rows,
         parts,
         table.committed,

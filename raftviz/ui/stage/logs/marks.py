@@ -34,6 +34,9 @@ def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
         for index in sorted(indexes):
             if log.snapshot_index < index <= log.last_index and (box := grid.cell(index, at)):
                 yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE))
+        for entry in table.focus.deleted_by(server):
+            if (server, entry.index, entry.term) in table.focus.of_verdict:
+                yield from user_marks(table, grid, [PickedEntry(server, entry.index, entry.term)])
 
 
 def differing(table: LogsTable, grid: LogGrid, others: Mapping[int, Log]) -> Iterator[PickedEntry]:

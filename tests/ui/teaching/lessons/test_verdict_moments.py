@@ -5,6 +5,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.explain.decision_text import verdict_line, verdict_text
+from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.settings import Settings
@@ -15,6 +16,7 @@ from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.markdown import rich_sentences
+from raftviz.ui.stage.logs.marks import OUTLINE, box_of, subject_marks
 from raftviz.ui.stage.model.tallies import tallies_at
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import HEAD
@@ -93,6 +95,26 @@ def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, 
         assert verdict_line(answer.decision, int(answer.value)) in sizes
         largest = {text for text, size in sizes.items() if size == max(sizes.values())}
         assert largest == explanation_of(answer)
+
+
+@pytest.mark.parametrize(
+    ("lesson", "number", "compared"),
+    [
+        pytest.param("repairing-a-follower", 1, [(1, 4, 3), (4, 4, 2)], id="other previous entry"),
+        pytest.param("repairing-a-follower", 3, [(1, 3, 3), (4, 3, 2)], id="deleted conflict"),
+        pytest.param("repairing-a-follower", 4, [(1, 4, 3), (5, 2, 1)], id="short log"),
+        pytest.param("repairing-a-follower", 5, [(1, 6, 4), (4, 6, 4)], id="no conflict"),
+        pytest.param("who-may-lead", 2, [(2, 2, 3), (5, 4, 2)], id="vote"),
+    ],
+)
+def test_a_verdict_outlines_the_compared_entries(person, lesson, number, compared):
+    open_step(person, lesson, number)
+    for is_right in (True, False):
+        decide(person, is_right=is_right)
+        table, grid = person.window.logs.table, person.window.logs.grid
+        boxes = [box_of(PickedEntry(*entry), table, grid) for entry in compared]
+        outlines = [piece.box for piece in subject_marks(table, grid)]
+        assert outlines == [box.grown(OUTLINE, OUTLINE) for box in boxes]
 
 
 def test_the_explanation_is_away_only_while_the_consequence_is_shown(person):

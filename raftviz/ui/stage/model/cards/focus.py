@@ -13,6 +13,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.staging import StoredEntry
 from raftviz.raft.log import Entry, Log
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_in
 from raftviz.ui.stage.model.state import StageState
@@ -44,9 +45,17 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     deletions: tuple[Deletion, ...] = ()
     is_outlined: bool = True
     named_indexes: frozenset[int] | None = None
+    of_verdict: frozenset[StoredEntry] = frozenset()
+    """The entries that the rule of a student's decision has compared. They replace all other outlines."""
 
     def outlined_indexes(self, server: int, log: Log) -> set[int]:
         """Return the indexes that the sentence outlines in the log of a server."""
+        if self.of_verdict:
+            return {
+                index
+                for owner, index, term in self.of_verdict
+                if owner == server and log.term_at(index) == term
+            }
         indexes = {
             entry.index
             for entry in (self.entries if self.is_outlined else ())
@@ -61,6 +70,7 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     def compared(self) -> list[int]:
         """The indexes at which the events have compared the terms of two entries."""
         checked = [self.check.index] if self.check else []
+        checked += sorted({entry.log_index for entry in self.of_verdict})
         return checked + [found.entries[0].index for found in self.deletions if not found.is_loss]
 
     def deleted_by(self, server: int) -> tuple[Entry, ...]:
@@ -103,6 +113,9 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         deletions,
         subject.is_outlined,
         subject.named_indexes,
+        frozenset()
+        if moment.secrecy.shows_only_facts
+        else moment.staging.compared_at(moment.count),
     )
 
 

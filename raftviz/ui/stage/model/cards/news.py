@@ -74,8 +74,10 @@ def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tu
                     yield voter, vote_lines(state, answer)
 
 
-def shows_check(state: StageState, check: ConsistencyCheck) -> bool:
+def shows_check(state: StageState, check: ConsistencyCheck, focus: LogsFocus) -> bool:
     """Return whether the cards tell a consistency check. An author who shows the indexes shows it, too."""
+    if (check.leader, check.index, check.term) in focus.of_verdict:
+        return True
     return "indexes" in state.moment.secrecy.given or state.tells(("note", (_check_words(check),)))
 
 

@@ -294,7 +294,7 @@ def logs_table(
     request = _selected_request(state, selected)
     leaders, has_commits = leaders_of(hosts), "commits" in details
     focus = focus_of(state, subject)
-    if focus.check and not shows_check(state, focus.check):
+    if focus.check and not shows_check(state, focus.check, focus):
         focus = replace(focus, check=None)
     election = election_of(state, subject)
     pointers = _pointers(state, leaders, selected, request)
