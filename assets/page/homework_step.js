@@ -82,7 +82,7 @@ class StepView {
     const texts = this.parts.flatMap((part, at) => {
       const isWrong = part.question && !part.question.right.includes(this.answerTo(part));
       return [
-        { at, id: narrationOf(at), sign: NARRATION, line: part.line, picture: part.closes ? this.parts[at - 1].playback.at(-1) : part.rest, stays: part.hasSliders },
+        { at, id: narrationOf(at), sign: NARRATION, line: part.line, isLasting: part.isLasting, picture: part.closes ? this.parts[at - 1].playback.at(-1) : part.rest, stays: part.hasSliders },
         { at, id: resultOf(at), sign: isWrong ? CROSS : TICK, line: part.question?.text ?? part.workLine, picture: part.playback.at(-1) },
       ];
     });

@@ -7,10 +7,28 @@ const CROSS = "\u2717";
 function foldedLines(texts, open) {
   const lines = texts.map((text) => {
     const line = button("button", () => open(text), element("span", text.sign), text.line);
+    line.classList.toggle("lasting", Boolean(text.isLasting));
     return Object.assign(line, { title: text.line, disabled: Boolean(text.isLocked) });
   });
+  queueMicrotask(fitEarlier); // By then, the caller has filled the column.
   return lines.length ? element("div.earlier", element("h3", "Earlier"), ...lines) : "";
 }
+
+/** Keep the lasting texts whole, the newest first, as long as the column needs no scrolling. */
+function fitEarlier() {
+  const lines = [...document.querySelectorAll(".earlier .lasting")].reverse();
+  const bottom = innerHeight - (document.getElementById("controls")?.offsetHeight ?? 0);
+  for (const line of lines) line.classList.remove("whole");
+  for (const line of lines) {
+    line.classList.add("whole");
+    const [column, card] = [line.closest(".story"), line.closest(".card")];
+    const fits = column.scrollHeight <= column.clientHeight && card.getBoundingClientRect().bottom + scrollY <= bottom;
+    line.classList.toggle("whole", fits);
+  }
+}
+
+// The picture takes its room first. The frame is painted only after this callback.
+addEventListener("resize", () => requestAnimationFrame(fitEarlier));
 
 /** Return the line that repeats an answer, as answer_line in decision_text.py does. Before the verdict, `isRight` is undefined. */
 function answerLine(words, isRight) {

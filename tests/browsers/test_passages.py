@@ -128,6 +128,17 @@ def test_the_next_picture_folds_the_explanation_to_a_line_that_fits_a_phone(page
     assert page.run("return document.documentElement.scrollWidth") <= PHONE[0]
 
 
+def test_an_earlier_text_is_whole_only_while_it_has_room(page):
+    answer(page, "Yes")
+    try:
+        page.resize((1366, 900))
+        page.wait_until(lambda: page.texts(".earlier .whole"))
+        page.resize((1366, 250))
+        page.wait_until(lambda: not page.texts(".earlier .whole"))
+    finally:
+        page.resize(PHONE)
+
+
 def test_the_proof_stays_in_the_next_step(page):
     answer(page, "Yes")
     page.click("main button", "Continue")

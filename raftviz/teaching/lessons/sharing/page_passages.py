@@ -5,7 +5,8 @@ from collections.abc import Iterable
 from raftviz.core.session.undo import Cursor
 from raftviz.teaching.lessons.blocks import Block, PlayedAction, ProofLine, Prose, SliderTask, Task
 from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.passages import folded_line
+from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
+from raftviz.teaching.lessons.passages import folded_line, has_only_words
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.passage_texts import continues_result, texts_up_to, work_of
 from raftviz.teaching.lessons.running.solution_walk import StepPart
@@ -34,6 +35,11 @@ def line_of(texts: Iterable[str]) -> str:
     """Return the line to which texts in Markdown fold. Without texts, it is empty."""
     paragraphs = [Prose(0, text) for text in texts if text]
     return folded_line(paragraphs) if paragraphs else ""
+
+
+def is_lasting(texts: Iterable[str]) -> bool:
+    """Return whether texts can stay whole beside any picture. A page cannot test pointers and facts."""
+    return all(has_only_words(Prose(0, text)) and not POINTER.search(text) for text in texts)
 
 
 def work_sentence(block: Block) -> str:

@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels_below_stage
 from raftviz.teaching.lessons.sharing.page_passages import (
+    is_lasting,
     line_of,
     narrated_blocks,
     only_closes,
@@ -191,6 +192,7 @@ def _words(run: LessonRun, part: StepPart, before: StepPart | None) -> dict[str,
     return {
         "texts": [text_tree(text, pictures) for text in texts],
         "line": line_of(texts),
+        "isLasting": is_lasting(texts),
         "work": [text_tree(_text(block), {}) for block in played],
         "workLine": line_of(map(work_sentence, played)),
         "isPlay": any(isinstance(block, PlayedAction) for block in played),

@@ -39,7 +39,7 @@ from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
-from raftviz.teaching.lessons.sharing.page_passages import line_of, work_sentence
+from raftviz.teaching.lessons.sharing.page_passages import is_lasting, line_of, work_sentence
 from raftviz.teaching.lessons.sharing.shared_run import (
     Prediction,
     SharedRun,
@@ -407,7 +407,12 @@ def _narration(
 ) -> Iterator[dict[str, object]]:
     trees = [text_tree(text, run.pictures) for text in texts]
     if run.lesson and texts:
-        yield {"text": ["div", *trees], "line": line_of(texts), "at": _place(stretch, moment)}
+        yield {
+            "text": ["div", *trees],
+            "line": line_of(texts),
+            "isLasting": is_lasting(texts),
+            "at": _place(stretch, moment),
+        }
     else:
         yield from ({"text": tree} for tree in trees)
 

@@ -8,7 +8,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
-from tests.ui.teaching.lessons.student import Student
+from tests.ui.teaching.lessons.student import Student, look_ahead
 
 pytestmark = pytest.mark.slow
 
@@ -30,6 +30,7 @@ def after_a_move(shared_window, tmp_path):
 
 def crash(student, server):
     student.person.window.controller.dispatch(Crash(server))
+    look_ahead(student)
     student.person.window.controller.pause()
 
 
@@ -55,6 +56,18 @@ def test_a_text_takes_only_the_room_that_the_task_leaves(after_a_move):
         seen.append((is_whole(student), page.verticalScrollBar().maximum() > 0))
     assert seen[0] == seen[-1] == (True, False)
     assert (True, True) not in seen
+
+
+def test_a_text_that_folds_during_playback_opens_only_at_the_next_pause(after_a_move):
+    student = after_a_move()
+    controller = student.person.window.controller
+    student.place._page.limit_height(60)
+    assert not is_whole(student)
+    controller.play()
+    student.place._page.limit_height(None)
+    assert not is_whole(student)
+    controller.pause()
+    assert is_whole(student)
 
 
 def test_a_click_on_a_whole_text_shows_its_picture(after_a_move):

@@ -92,7 +92,7 @@ def test_a_whole_text_with_a_stale_link_is_noticed(failed_checks, monkeypatch):
     monkeypatch.setattr(StepPage, "_holds", lambda *_: True)
     body = "\n# Crash\n\n[S1 runs](fact:not crashed(S1)).\n\n"
     task = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
-    assert failed_checks(body + task + BODY) == {checks.WholeTextsHoldAndFit}
+    assert failed_checks(body + task) == {checks.WholeTextsHoldAndFit}
 
 
 def test_a_step_that_is_not_stored_is_noticed(failed_checks, monkeypatch):
