@@ -35,7 +35,7 @@ def test_a_definition_names_its_condition(word, condition) -> None:
     [
         (7, "Make a leader lose", "earlier index"),
         (7, "It really happened", "not replicate"),
-        (12, "Before or after the vote", "own term"),
+        (12, "Vote first, store later", "own term"),
         (16, "Summary", "members"),
         (17, "Summary", "previous change"),
         (17, "It really happened", "single-server"),

@@ -3,12 +3,13 @@
 import pytest
 
 from raftviz.core.explain.point import resting_point
+from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.actions.types import Elect
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.teaching.lessons.running.wanderer import make_move, outlook_of
 
-COMMITTED, OLD_BOOKING, OWN_TERM = range(3)
+VOTE_FIRST, COMMITTED, NEWER_ENTRY, OLD_BOOKING = range(4)
 VOTERS = [(1, 2), (2, 3), (1, 4), (3, 4)]
 
 
@@ -18,31 +19,36 @@ def game(number: int) -> LessonRun:
     assert lesson is not None
     run = LessonRun(lesson)
     run.go([at for at, step in enumerate(lesson.steps) if step.tasks][number])
-    if run.current.action_to_play:
+    while run.current.action_to_play:
         run.play_action()
+        run.reveals.leave()
+    if number == COMMITTED:
+        next(run.solving(run.current.step))
         run.reveals.leave()
     return run
 
 
-@pytest.mark.parametrize("number", [COMMITTED, OWN_TERM])
+def play(run: LessonRun, *moves: str) -> None:
+    for line in parse_scenario("\n".join(("raft 1", "cluster 5 machine=seats", *moves))).statements:
+        make_move(run, line.statement.act)
+
+
 @pytest.mark.parametrize("voters", VOTERS)
-def test_the_ring_shows_the_chosen_majority_and_a_shared_server(number, voters):
-    run = game(number)
+def test_the_ring_shows_the_chosen_majority_and_a_shared_server(voters):
+    run = game(COMMITTED)
     make_move(run, Elect(5, voters))
     argument = resting_point(run.session).subject.argument
     assert [group.servers for group in argument.groups] == [{1, 2, 3}, {5, *voters}]
     assert argument.witness in {1, 2, 3} & {*voters}
 
 
-@pytest.mark.parametrize(
-    ("number", "candidates"), [(COMMITTED, (4, 5)), (COMMITTED, (5, 5, 4, 4)), (OWN_TERM, (4, 5))]
-)
-def test_a_game_ends_when_each_candidate_of_its_task_has_lost(number, candidates):
-    run = game(number)
+@pytest.mark.parametrize("candidates", [(5,), (4, 5), (4, 4, 5)])
+def test_the_game_for_votes_ends_when_a_voter_has_refused_the_thief(candidates):
+    run = game(COMMITTED)
     for candidate in candidates:
         assert not run.current.is_done
         assert outlook_of(run).dead_end is None
-        make_move(run, Elect(candidate, (1, 2, 3)))
+        make_move(run, Elect(candidate, tuple(sorted({1, 2, 3, 5} - {candidate}))))
     assert run.current.is_done
 
 
@@ -50,20 +56,39 @@ def test_further_elections_do_not_spoil_the_questions_of_the_proof():
     run = game(COMMITTED)
     for candidate in (5, 5, 4, 4):
         make_move(run, Elect(candidate, (1, 2, 3)))
-    while run.next() and run.current.step.title != "The same game?":
+    while run.next_without_detour() and run.current.step.title != "A theft that works":
         run.solve(run.current.step)
         assert {answer.departure for answer in run.current.answers.values()} == {None}
         run.reveals.leave()
-    assert run.current.step.title == "The same game?"
+    assert run.current.step.title == "A theft that works"
 
 
-def test_the_game_about_the_old_booking_begins_with_its_majority():
-    (group,) = resting_point(game(OLD_BOOKING).session).subject.argument.groups
+def test_the_game_for_votes_begins_with_the_majority_that_has_the_booking():
+    (group,) = resting_point(game(COMMITTED).session).subject.argument.groups
     assert (group.name, group.servers) == ("have Bob's booking", {1, 2, 3})
+
+
+@pytest.mark.parametrize(
+    ("number", "moves", "is_accepted"),
+    [
+        (VOTE_FIRST, ["elect S5 with S4"], True),
+        (VOTE_FIRST, ["elect S5 with S3 S4"], False),
+        (VOTE_FIRST, ["copy S1 -> S5", "elect S5 with S4"], False),
+        (NEWER_ENTRY, ["copy S2 -> S5"], True),
+        (NEWER_ENTRY, ["copy S2 -> S5 up to 2"], False),
+        (NEWER_ENTRY, ["elect S1 with S4 S5", "copy S1 -> S5"], True),
+    ],
+)
+def test_a_task_accepts_only_moves_that_fit_the_following_text(number, moves, is_accepted):
+    run = game(number)
+    task = run.current.block_index
+    play(run, *moves)
+    assert (run.current.block_index > task) == is_accepted
 
 
 @pytest.mark.parametrize("voters", VOTERS)
 def test_the_same_majorities_elect_a_leader_without_the_old_booking(voters):
     run = game(OLD_BOOKING)
     make_move(run, Elect(5, voters))
+    play(run, "copy S5 -> S3")
     assert run.current.is_done
