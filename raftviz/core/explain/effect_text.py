@@ -436,17 +436,15 @@ class EffectText:
         if is_doubtful or has_secret_bug(self._event_moment):
             template = "It counted {last} as stored on {servers}."
             return self._say(template, last=entries_words(last), servers=self._names(count.agreed))
-        quorum = say("a <majority> ({servers})", servers=self._names(count.agreed))
+        quorum = say("a <majority> ({servers}) stores", servers=self._names(count.agreed))
         if count.members.outgoing:
             old, new = (self._names(group.agreed) for group in count.groups)
             quorum = say(
-                "a <majority> of the old voters ({old}) and of the new voters ({new})",
+                "a <majority> ({old}) of the old list and a majority ({new}) of the new list store",
                 old=old,
                 new=new,
             )
-        template = (
-            "It knows that {quorum} stores {last}[, which is from the current <term> {term}]."
-        )
+        template = "It knows that {quorum} {last}[, which is from the current <term> {term}]."
         if self._effect.entries[0].index < leader.commit_index:
             template += " This commits the entries before it, too."
         name = entries_words(last)

@@ -72,7 +72,7 @@ def ticket_words(passenger: str) -> str:
 def entry_name(entry: Entry) -> str:
     """Return an entry in a few words. A booking has the name of its passenger."""
     if entry.configuration is not None:
-        return "the new members"
+        return "the joint entry" if entry.configuration.outgoing else "the list of members"
     if entry.command is None:
         return "the no-op"
     return passenger_of(entry.text) or f"“{entry.text}”"

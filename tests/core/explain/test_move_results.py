@@ -5,6 +5,7 @@ import pytest
 
 from raftviz.core.analysis.answers import answers_at
 from raftviz.core.explain.answer_text import election_outlook
+from raftviz.core.explain.moves.story_text import entry_names
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.receipts import receipt_words, receipts_at
 from raftviz.core.sim.secrecy import Secrecy
@@ -161,4 +162,12 @@ def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
 
 def test_a_joint_commit_names_both_majorities() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
-    assert "old voters (S1, S2 and S4) and of the new voters (S1 and S2)" in sentence(session)
+    both = "(S1, S2 and S4) of the old list and a majority (S1 and S2) of the new list"
+    assert f"{both} store entry" in sentence(session)
+
+
+def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
+    session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
+    log = session.moment.state.hosts[1].server.log
+    changes = tuple(log[index] for index, _ in log.configurations)
+    assert entry_names(changes) == "the joint entry and the list of members"

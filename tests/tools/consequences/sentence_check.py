@@ -124,7 +124,8 @@ def names(words, entries):
         known |= {what, f"“{what}”", f"{what} of term {entry.term}"}
         known |= {passenger, f"{passenger}'s booking"}
         if entry.configuration:
-            known |= {"the new members", "a change of the members"}
+            name = "the joint entry" if entry.configuration.outgoing else "the list of members"
+            known |= {name, "a change of the members"}
     return {*re.split(", | and ", words)} <= known
 
 

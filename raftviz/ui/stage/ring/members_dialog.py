@@ -77,8 +77,8 @@ class MembersDialog(ScrollingDialog):
         plan = "Only one voter changes, so the cluster needs no joint consensus."
         if len(voters ^ self._current) > 1:
             plan = (
-                "During joint consensus, elections and commits need a majority of the old voters and "
-                "a majority of the new voters."
+                "During joint consensus, elections and commits need a majority of the old list "
+                "and a majority of the new list."
             )
         if joining := sorted(voters - self._current):
             return f"First, the leader copies its log to {self._naming.names(joining)}. {plan}"
