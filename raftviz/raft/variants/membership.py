@@ -73,7 +73,7 @@ def change_without_own_entry(log: Log, commit_index: int, current_term: int) -> 
     safety=False,
     slowdown="how long the cluster has no leader (forever, if only this server has the latest entries)",
     progress=Liveness.STUCK,
-    lesson="changing-members",
+    lesson="changing-members-and-leaders",
 )
 def removed_too_early(server: Server, configuration: Configuration) -> bool:
     """Correct: a removed server can start elections until its removal is committed.

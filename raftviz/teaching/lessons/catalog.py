@@ -26,6 +26,12 @@ from raftviz.teaching.lessons.source import (
 MAX_FILES = 200
 """The maximum number of lessons that are read from a folder."""
 
+_MOVED_STEPS = {
+    ("changing-members", "a-leader-removes-itself"): "changing-members-and-leaders",
+    ("changing-members", "it-really-happened-a-bug-in-raft-2015"): "changing-members-and-leaders",
+}
+"""Links to steps that another lesson now teaches. With ``former_names``, both would share their progress."""
+
 
 @attrs.frozen
 class LessonFile:
@@ -131,7 +137,7 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
     exist, its file name counts as the name of a lesson.
 
     The parts of a split lesson share an earlier name. Then the result is the part with the step
-    that has the id ``step``, or else the first part.
+    that has the id ``step``, or else the first part. A link to a moved step follows this step.
     """
     path = Path(name)
     try:
@@ -146,6 +152,7 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
         for found in lessons_in(folder):
             known.setdefault(name_of(found), found)
     wanted = name_of(path) if name.endswith(LESSON_SUFFIX) else name
+    wanted = _MOVED_STEPS.get((wanted, step), wanted)
     if found_by_name := known.get(wanted) or generated_lesson(wanted):
         return found_by_name
     parts = {

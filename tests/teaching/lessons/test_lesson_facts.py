@@ -200,10 +200,27 @@ def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "step", ["add-two-servers-at-once", "it-really-happened-a-bug-in-raft-2015"]
+    ("name", "step"),
+    [
+        ("changing-members", "add-two-servers-at-once"),
+        ("changing-members-and-leaders", "one-change-on-each-side"),
+    ],
 )
-def test_the_lesson_about_members_names_its_bugs(step: str) -> None:
-    assert not step_of("changing-members", step).session.history.is_bug_hunt
+def test_the_lessons_about_members_name_their_bugs(name: str, step: str) -> None:
+    assert not step_of(name, step).session.history.is_bug_hunt
+
+
+@pytest.mark.parametrize(
+    ("step", "title"),
+    [
+        ("a-leader-removes-itself", "A leader removes itself"),
+        ("it-really-happened-a-bug-in-raft-2015", "Two leaders change the members"),
+        ("do-you-remember", "New servers join"),
+    ],
+)
+def test_a_link_follows_its_step_into_the_lesson_that_has_it(step: str, title: str) -> None:
+    lesson = read_file(find_lesson("changing-members", step=step))
+    assert lesson.steps[lesson.ids.step_index(step)].title == title
 
 
 @pytest.mark.slow
