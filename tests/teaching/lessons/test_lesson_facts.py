@@ -203,7 +203,7 @@ def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> 
     ("name", "step"),
     [
         ("changing-members", "add-two-servers-at-once"),
-        ("changing-members-and-leaders", "one-change-on-each-side"),
+        ("changing-members-and-leaders", "a-new-leader-first-commits-an-entry"),
     ],
 )
 def test_the_lessons_about_members_name_their_bugs(name: str, step: str) -> None:
