@@ -174,9 +174,10 @@ def test_a_question_that_follows_a_task_gets_the_focus(tablet):
     assert tablet.texts(".question:focus-within")
 
 
-def test_a_question_on_the_picture_has_no_list_and_takes_the_keyboard(tablet):
+def test_a_question_on_the_picture_lists_only_none_and_takes_the_keyboard(tablet):
     tablet.tap(".item", "Own")
-    assert not tablet.texts(".choices")
+    assert tablet.texts(".choices button") == ["None"]
+    assert not tablet.find(".confirm").is_enabled()
     tablet.find(".target[aria-label=S2]").send_keys(Keys.SPACE)
     assert tablet.text(".confirm") == "Answer: S2"
 
