@@ -195,10 +195,9 @@ class TaskCard(StepCard):
     ) -> None:
         """Add a task at the bottom. If the student only watches, it is plain text without a mark."""
         self.is_finished &= done
-        mark = QLabel()
+        self._last_mark = mark = QLabel()
         mark.setObjectName(MARK)
-        mark.setAccessibleName("done" if done else "to do")
-        mark.setPixmap(mark_icon(self._theme, right=done or None).pixmap(_MARK_PX))
+        self.mark_last_task(done=done)
         # The pointers of a task name what was drawn before it.
         sentence = task.sentence if done else task.linked_text or task.sentence
         # Thinner letters can need fewer lines, which would move the sliders below them.
@@ -209,6 +208,11 @@ class TaskCard(StepCard):
         self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
         if only_watches:
             mark.hide()
+
+    def mark_last_task(self, *, done: bool) -> None:
+        """Show a tick or an empty circle beside the task at the bottom."""
+        self._last_mark.setAccessibleName("done" if done else "to do")
+        self._last_mark.setPixmap(mark_icon(self._theme, right=done or None).pixmap(_MARK_PX))
 
 
 class CodeComparison(QLabel):

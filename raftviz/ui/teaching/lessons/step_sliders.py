@@ -17,6 +17,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.panel import shrinking_area
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.cards import TaskCard
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_numbers_with_words
 from raftviz.ui.teaching.lessons.slide_column import SlideColumn
@@ -68,6 +69,7 @@ class StepSliders(Overlay):
         self.controller.moved.connect(self._store_positions)
         self.controller.changed.connect(self._join_numbers, Qt.ConnectionType.QueuedConnection)
         self.controller.changed.connect(self._check_goal)
+        self.controller.changed.connect(self._mark_task)
         self.controller.moved.connect(self._follow_sentence)
         self._session.state_changed.connect(self._follow_session)
         application = QApplication.instance()
@@ -120,6 +122,12 @@ class StepSliders(Overlay):
     def _join_numbers(self) -> None:
         if self.column and isValid(self.column):
             keep_numbers_with_words(self.column)
+
+    def _mark_task(self) -> None:
+        """Tick the task only while the shown result meets its goal. A finished step stays finished."""
+        card = self.column.parentWidget() if self.column and isValid(self.column) else None
+        if isinstance(card, TaskCard):
+            card.mark_last_task(done=self.controller.result.meets_goal)
 
     def _follow_sentence(self) -> None:
         text = self._lessons.audience.slide_text

@@ -26,6 +26,7 @@ from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.slider_goals import meets_goal
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
@@ -199,6 +200,9 @@ class StepWidgets:
         card.add_stopwatch(partial(stopwatch_text, run.current, at, run.session))
         if isinstance(task, SliderTask) and run.current.study:
             card.add(8, self.new_sliders())
+            if at in run.current.done_tasks:
+                positions = run.current.slider_positions or task.study.start
+                card.mark_last_task(done=meets_goal(task.study, positions))
 
     def _card_for(self, title: str, widgets: list[QWidget]) -> cards.TaskCard:
         """Return the last widget if it is a list with this title. Otherwise, append such a list."""

@@ -3,13 +3,14 @@
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from raftviz.ui.teaching.lessons.cards import MARK
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slider_lessons import lesson_text, plan_text
 from tests.ui.teaching.classes.class_window import press
@@ -38,12 +39,26 @@ def type_keys(place, *keys):
     QApplication.processEvents()
 
 
+def task_mark(place):
+    return place.sliders.column.parentWidget().findChild(QLabel, MARK).accessibleName()
+
+
 def test_the_arrow_keys_finish_the_task(person):
     place = panel(person)
     assert "Batching saves" not in words(place)
     type_keys(place, Qt.Key.Key_Down, Qt.Key.Key_Right)
     assert "Batching saves" in words(place)
     assert earned(place.lessons) == 1
+
+
+def test_the_tick_follows_the_sliders_and_the_point_stays(person):
+    place, seen = panel(person), []
+    for key in (Qt.Key.Key_Right, Qt.Key.Key_Left, Qt.Key.Key_Right):
+        type_keys(place, Qt.Key.Key_Down, key)
+        moved = task_mark(place)
+        place.lessons.changed.emit()
+        seen.append((moved, task_mark(place), earned(place.lessons)))
+    assert seen == [("done", "done", 1), ("to do", "to do", 1), ("done", "done", 1)]
 
 
 def test_the_goal_waits_until_the_student_releases_the_slider(person, qtbot):
