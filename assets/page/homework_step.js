@@ -317,15 +317,18 @@ class StepView {
     const { question } = part;
     const answer = this.answerTo(part);
     const isRight = question.right.length ? question.right.includes(answer) : undefined;
-    if (question.kind === "decide") return verdictLine(this.choiceIn(part).verdict, isRight);
+    if (question.kind === "decide") {
+      const { verdict } = this.choiceIn(part);
+      const hasOnlySameEffect = question.right.indexOf(answer) > 0;
+      return hasOnlySameEffect ? element("p.judged", verdict) : verdictLine(verdict, isRight);
+    }
     return question.isCode ? codeVerdict(isRight) : answerLine(givenWords(question, answer), isRight);
   }
 
   decisionReasons(part) {
     const { right, reason, because } = part.question;
-    const same = right.indexOf(this.answerTo(part)) > 0 && " Your answer has the same effect.";
     const note = !right.includes(this.answerTo(part)) && element("p", "The picture follows Raft's answer, not yours.");
-    return [note, element("p.reason", reason, same), prose(because)];
+    return [note, element("p.reason", reason), prose(because)];
   }
 
   predictionReasons(part) {

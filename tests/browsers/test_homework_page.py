@@ -135,7 +135,7 @@ def test_rounds_are_graded_as_the_page_has_judged_them(tablet, assignment):
         tablet.tap(".target, .question .choices button")
         tablet.answer()
         tablet.go_on(".verdict")
-        right += len(tablet.texts(".verdict .good"))
+        right += len(tablet.texts(".verdict .judged:not(.broken)"))
     tablet.tap("#home")
     assert 0 < points(tablet, assignment) == right < 5
 

@@ -85,8 +85,10 @@ def answer_text(decision: OpenDecision, answer: int) -> Phrase:
 
 def verdict_title(decision: OpenDecision, answer: int) -> str:
     """Return what kind of answer this is, such as “Unsafe”."""
-    if decision.is_right(answer):
+    if answer == decision.right:
         return "Correct"
+    if answer in decision.equal:
+        return "The log ends up the same here, but Raft never deletes a matching entry"
     if decision.why_harmless(answer):
         return "Safe here, but not Raft's rule"
     return "Unsafe" if decision.is_unsafe(answer) else "Too careful: also a mistake"
@@ -98,9 +100,14 @@ def answer_line(answer: str, *, is_right: bool | None = None) -> str:
     return f"{sign}You answered “{answer}”."
 
 
+def verdict_sign(decision: OpenDecision, answer: int) -> bool | None:
+    """Return True for a tick and False for a cross. An answer that only has the right effect gets neither."""
+    return None if answer in decision.equal else answer == decision.right
+
+
 def verdict_line(decision: OpenDecision, answer: int) -> str:
     """Return the ``answer_line`` of a decision, with the kind of mistake."""
-    is_right = decision.is_right(answer)
+    is_right = verdict_sign(decision, answer)
     line = answer_line(str(answer_text(decision, answer)), is_right=is_right)
     return line if is_right else f"{line} {verdict_title(decision, answer)}."
 

@@ -32,12 +32,15 @@ class SuspectedRule:
 
 
 def review_of(drawn: Round, answer: int | None, time_s: int) -> Review:
-    """Return what is stored about an answer. None means that the student has asked for the solution."""
+    """Return what is stored about an answer. None means that the student has asked for the solution.
+
+    Practice is about the rule, so it is not enough that an answer has the effect of Raft's answer.
+    """
     decision = drawn.decision
     answers = {rule.id: rule.answer(decision, drawn.servers) for rule in WRONG_RULES[drawn.topic]}
-    is_right = answer is not None and decision.is_right(answer)
+    is_right = answer == decision.right
     if is_right:
-        ids = [id_ for id_, given in answers.items() if not decision.is_right(given)]
+        ids = [id_ for id_, given in answers.items() if given != answer]
     else:
         ids = [id_ for id_, given in answers.items() if given == answer]
     return Review(drawn.topic, is_right, time_s, number=drawn.number, wrong_rules=(*ids,))

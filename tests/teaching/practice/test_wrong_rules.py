@@ -5,6 +5,7 @@ from itertools import count
 
 import pytest
 
+from raftviz.core.explain.decision_text import verdict_line
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.practice.diagnosis import (
     SuspectedRule,
@@ -15,6 +16,7 @@ from raftviz.teaching.practice.diagnosis import (
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, _standing
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.round import draw_round
+from raftviz.teaching.rounds.situation import Round
 from raftviz.teaching.rounds.wrong_rules import WRONG_RULES, WrongRule
 
 pytestmark = pytest.mark.slow
@@ -101,6 +103,23 @@ def test_raft_s_rule_is_mastered_with_one_round_whenever_it_is_due(topic: str) -
             reviews.append(by_raft(topic, next(numbers), day))
         seen.add(mastery(topic, reviews, day))
     assert Mastery.MASTERED in seen
+
+
+@pytest.fixture
+def resent() -> Round:
+    """A round whose request contains an entry that the follower already has."""
+    rounds = (round_of("conflicts", number, 0) for number in range(len(RECIPES["conflicts"])))
+    return next(drawn for drawn in rounds if drawn.decision.equal)
+
+
+def test_deleting_a_matching_entry_is_a_mistake_in_practice(resent: Round) -> None:
+    assert not review_of(resent, resent.decision.equal[0], START_S).is_right
+
+
+def test_deleting_a_matching_entry_gets_the_rule_instead_of_a_tick(resent: Round) -> None:
+    line = verdict_line(resent.decision, resent.decision.equal[0])
+    assert line.startswith("You answered")
+    assert "never deletes a matching entry" in line
 
 
 def test_correct_answers_end_the_suspicion() -> None:

@@ -143,7 +143,8 @@ class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 
     - ``members`` is the configuration that the server uses.
-    - ``right`` is Raft's answer. The answers in ``equal`` have the same effect, so they are right, too.
+    - ``right`` is Raft's answer. The answers in ``equal`` delete matching entries that the request brings
+      again. They have the same effect, so they earn the same points.
     - ``unlisted`` are the entries that a leader appends only after its commit. No question lists them among
       the ``answers``, but scenarios and stored work can name them.
     - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.

@@ -144,10 +144,9 @@ class VerdictCard(QWidget):
         self, decision: OpenDecision, answer: int, *, explains: bool, note: str = ""
     ) -> None:
         super().__init__()
-        is_right = decision.is_right(answer)
+        is_right = words.verdict_sign(decision, answer)
         self.title = verdict_label(words.verdict_line(decision, answer), is_right=is_right)
-        same = " Your answer has the same effect." if is_right and answer != decision.right else ""
-        reason = f"{words.verdict_text(decision)}{same}" if explains else ""
+        reason = str(words.verdict_text(decision)) if explains else ""
         self.reason = text_label(reason, scale=EXPLANATION_SCALE)
         notes = [text_label(note, tone="accent", scale=READING_SCALE)] if note else []
         column_layout(self, self.title, *notes, self.reason, margins=0, spacing=10)
