@@ -114,7 +114,13 @@ class TestProgress:
     @pytest.mark.parametrize("lesson", stored("places")["Eve"])
     def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves(self, work, student, lesson):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        assert stored_meaning.resumed_work(store, text) == stored("places")[student][lesson]
+        expected = stored("places")[student][lesson]
+        if (student, lesson) == ("Fay", "batching-and-pipelining"):
+            # An earlier step asks another question today, which the lesson answers on the way.
+            answers = expected["answers"] | {"commit-after-a-lost-response": [2, True]}
+            del answers["decide-appendentriesresponse-s2-s1"]
+            expected = expected | {"answers": answers}
+        assert stored_meaning.resumed_work(store, text) == expected
 
 
 class TestFilesOfATeacher:
