@@ -32,6 +32,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-8"
 
+REWRITTEN = ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "changing-members")
+"""The lessons in which the half-done steps of Eve and Fay have other directives today."""
+
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay"])
 
 
@@ -104,9 +107,12 @@ class TestProgress:
         ("student", "lesson"),
         [(student, lesson) for student in ("Eve", "Fay") for lesson in stored("places")[student]],
     )
-    def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves(self, work, student, lesson):
+    def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves_unless_it_has_changed(
+        self, work, student, lesson
+    ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        assert stored_meaning.resumed_work(store, text) == stored("places")[student][lesson]
+        expected = None if lesson in REWRITTEN else stored("places")[student][lesson]
+        assert stored_meaning.resumed_work(store, text) == expected
 
 
 class TestFilesOfATeacher:

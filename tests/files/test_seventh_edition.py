@@ -37,6 +37,22 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-7"
 
+REWRITTEN = {
+    "Eve": ("what-is-committed", "why-raft-is-safe", "changing-members"),
+    "Fay": ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "changing-members"),
+}
+"""The lessons in which the half-done steps of Eve and Fay have other directives today."""
+
+REPLACED_QUESTIONS = {
+    "why-agree": ("who-may-continue", "how-many-of-four-may-continue", 1),
+    "batching-and-pipelining": (
+        "decide-appendentriesresponse-s2-s1",
+        "commit-after-a-lost-response",
+        2,
+    ),
+}
+"""A question before Fay's step, the question that has replaced it, and the answer that the lesson gives for her."""
+
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Eve", "Fay"])
 
 
@@ -112,13 +128,15 @@ class TestProgress:
 
     @pytest.mark.parametrize("student", ["Eve", "Fay"])
     @pytest.mark.parametrize("lesson", stored("places")["Eve"])
-    def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves(self, work, student, lesson):
+    def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves_unless_it_has_changed(
+        self, work, student, lesson
+    ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        expected = stored("places")[student][lesson]
-        if (student, lesson) == ("Fay", "batching-and-pipelining"):
-            # An earlier step asks another question today, which the lesson answers on the way.
-            answers = expected["answers"] | {"commit-after-a-lost-response": [2, True]}
-            del answers["decide-appendentriesresponse-s2-s1"]
+        expected = None if lesson in REWRITTEN[student] else stored("places")[student][lesson]
+        if student == "Fay" and lesson in REPLACED_QUESTIONS:
+            former, current, value = REPLACED_QUESTIONS[lesson]
+            answers = expected["answers"] | {current: [value, True]}
+            del answers[former]
             expected = expected | {"answers": answers}
         assert stored_meaning.resumed_work(store, text) == expected
 

@@ -70,7 +70,9 @@ def _is_unchanged(former: Lesson, left: StepProgress, lesson: Lesson, number: in
 def _pass_step(former: LessonRun, run: LessonRun) -> None:
     """Go to the next step with the student's moves, or else with the solution. A changed step counts as skipped."""
     step, number = run.current, run.number
-    if left := next((old for old in former.steps.values() if old.step.id == step.step.id), None):
+    begun = {old.step.id: old for old in former.steps.values()}
+    ids = step.step.id, *step.step.former_ids
+    if left := next((begun[id_] for id_ in ids if id_ in begun), None):
         is_own = not left.is_solved_by_lesson and _is_unchanged(
             former.lesson, left, run.lesson, number
         )

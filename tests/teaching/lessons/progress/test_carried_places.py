@@ -62,6 +62,7 @@ KEPT = {
     "earlier step added": ADDED + FIRST + LEFT + LAST,
     "earlier step changed": FIRST.replace("Yes", "Sure") + LEFT + LAST,
     "more events before": FIRST + "```{do}\nheal\n```\n" + LEFT + LAST,
+    "earlier step inherited": LONGER.replace("# First", "# Heir {#heir #first}"),
     "step inherited": LONGER.replace("# Left", "# Heir {#heir #left}"),
     "question reworded": FIRST + LEFT.replace("And now?", "Now?\nid: and-now") + LAST,
 }

@@ -85,7 +85,7 @@ def test_a_ticket_stays_whole_if_one_server_deletes_its_applied_copy():
     assert not receipt.is_broken
 
 
-@pytest.mark.parametrize(("step", "is_shown"), [("an-entry", True), ("one-too-many", False)])
+@pytest.mark.parametrize(("step", "is_shown"), [("an-entry", True), ("followers-crash", False)])
 @pytest.mark.usefixtures("shipped")
 def test_a_step_that_hides_commits_for_a_question_shows_no_passenger(step, is_shown):
     run = step_of("replicating-a-command", step)
