@@ -21,6 +21,7 @@ from raftviz.teaching.write_raft.starting_code import signature_of
 from raftviz.ui.base.qt.accessibility import ANNOUNCED
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme import icons
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
@@ -193,7 +194,10 @@ class TaskCard(StepCard):
         done: bool,
         only_watches: bool = False,
     ) -> None:
-        """Add a task at the bottom. If the student only watches, it is plain text without a mark."""
+        """Add a task at the bottom.
+
+        If the student only watches, it has the sign of *Play* until it has happened, and then no mark.
+        """
         self.is_finished &= done
         self._last_mark = mark = QLabel()
         mark.setObjectName(MARK)
@@ -207,7 +211,9 @@ class TaskCard(StepCard):
         mark.setFixedSize(_MARK_PX, max(_MARK_PX, words.fontMetrics().height()))
         self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
         if only_watches:
-            mark.hide()
+            mark.setAccessibleName("after Play")
+            mark.setPixmap(icons.icon("play", self._theme.muted).pixmap(2 * _MARK_PX // 3))
+            mark.setHidden(done)
 
     def mark_last_task(self, *, done: bool) -> None:
         """Show a tick or an empty circle beside the task at the bottom."""

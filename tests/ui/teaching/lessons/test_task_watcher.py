@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.sim.actions.types import Copy, Partition, Request
+from raftviz.ui.teaching.lessons.cards import MARK
 from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
 from tests.ui.teaching.lessons.student import Student, at_step, look_ahead
@@ -129,3 +130,11 @@ def test_a_play_still_waits_after_an_action(shared_window: SharedWindow, tmp_pat
     student.place.buttons.on.click()
     student.person.wait(10)
     assert student.run.current.is_done
+
+
+def test_a_waiting_play_looks_neither_like_a_task_nor_like_the_present(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
+    marks = student.place.findChildren(QLabel, MARK)
+    assert [mark.accessibleName() for mark in marks if mark.isVisible()] == ["after Play"]
