@@ -92,3 +92,11 @@ def test_the_same_majorities_elect_a_leader_without_the_old_booking(voters):
     make_move(run, Elect(5, voters))
     play(run, "copy S5 -> S3")
     assert run.current.is_done
+
+
+@pytest.mark.parametrize("moves", [["copy S2 -> S5"], ["elect S1 with S4 S5", "copy S1 -> S5"]])
+def test_each_offered_way_to_a_newer_entry_fits_the_following_question(moves):
+    run = game(NEWER_ENTRY)
+    play(run, *moves)
+    assert run.current.question is not None
+    assert run.current.question_departure is None
