@@ -156,7 +156,10 @@ def _deleted(
                 and fitting((f"t{entry.term}  {text}", text, ""), sizes[1], box.w - 4) == text
             ):
                 has_term = False
-            look = TileLook(entry.term, text, sizes, has_term, is_no_op, is_struck=True)
+            is_harmed = entry.index > body.log.last_index and entry.index in marks.harmed
+            look = TileLook(
+                entry.term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed
+            )
             yield Piece(with_change(look, change), box)
 
 

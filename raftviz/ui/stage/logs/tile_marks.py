@@ -23,11 +23,12 @@ def tile_marks(table: LogsTable) -> list[TileMarks]:
     harm, texts = table.harm, (table.has_commands, table.has_terms, table.has_serials)
     if not (harm.tiles or harm.gaps):
         return [TileMarks((), (), *texts)] * len(table.rows)
-    return [
-        TileMarks(
-            tuple(sorted([index for server, index in harm.tiles if server == row.server])),
-            tuple(sorted([index for server, index in harm.gaps if server == row.server])),
-            *texts,
-        )
-        for row in table.rows
-    ]
+    return [TileMarks(*_red_places(table, row.server), *texts) for row in table.rows]
+
+
+def _red_places(table: LogsTable, server: int) -> tuple[tuple[int, ...], tuple[int, ...]]:
+    """Return the indexes of red tiles and of red gaps. The tile of a just deleted entry fills its gap."""
+    tiles = {index for owner, index in table.harm.tiles if owner == server}
+    gaps = {index for owner, index in table.harm.gaps if owner == server}
+    struck = gaps & {entry.index for entry in table.focus.deleted_by(server)}
+    return tuple(sorted(tiles | struck)), tuple(sorted(gaps - struck))

@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from msgspec.structs import replace
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
@@ -29,6 +30,7 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.figures import figure_table
+from raftviz.ui.stage.model.cards.focus import Deletion
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.table import logs_table
@@ -212,6 +214,14 @@ def test_a_lost_command_shows_its_receipt_its_replacement_and_both_values():
 
 def test_a_leader_without_a_committed_entry_has_a_gap():
     assert words(after(ELECTED, BUG), "conflict") == ["missing"]
+
+
+def test_a_just_deleted_entry_is_red_instead_of_its_gap():
+    table = after(ELECTED, BUG)
+    deletion = Deletion(5, (table.rows[0].body.log[1],))
+    table = attrs.evolve(table, focus=replace(table.focus, deletions=(deletion,)))
+    (struck,) = (tile.look for tile in drawn(table, TileLook) if tile.look.is_struck)
+    assert (struck.is_harmed, words(table, "conflict")) == (True, [])
 
 
 def test_the_subject_is_marked_in_a_long_log():
