@@ -182,6 +182,14 @@ def test_a_question_on_the_picture_lists_only_none_and_takes_the_keyboard(tablet
     assert tablet.text(".confirm") == "Answer: S2"
 
 
+def test_a_target_is_dashed_until_it_is_marked(tablet):
+    tablet.tap(".item", "Own")
+    target = tablet.find(".target[aria-label=S2]")
+    before = target.value_of_css_property("border-top-style")
+    target.send_keys(Keys.SPACE)
+    assert (before, target.value_of_css_property("border-top-style")) == ("dashed", "solid")
+
+
 def test_after_a_reload_the_first_answer_stays(tablet):
     tablet.tap(".item", "Majority")
     tablet.answer(1)

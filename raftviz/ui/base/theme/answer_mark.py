@@ -31,11 +31,12 @@ _STAR = tuple(
 
 
 def answer_ring(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
-    """Draw a mark along the edge of a box with round corners."""
+    """Draw a mark along the edge of a box with round corners. A mere candidate is dashed, like a possible move."""
     ink = _ink(mark, theme)
     width = (1.8 if mark == "candidate" else 3.0) * theme.stroke
+    dashes = (3.0, 2.5) if mark == "candidate" else ()
     yield Figure(rounded_from_top(box, corner), Stroke(theme.surface, width + 2))
-    yield Figure(rounded_from_top(box, corner), Stroke(ink, width))
+    yield Figure(rounded_from_top(box, corner), Stroke(ink, width, dashes))
     inset = max(0.3 * corner, 0.5 * BADGE)
     at = box.moved(-inset, inset).at(1, 0)
     if mark == "deleted":
