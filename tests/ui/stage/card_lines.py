@@ -74,7 +74,7 @@ def _claims(text):
     text = text.replace(" ·", "").replace(" more", "")
     text = text.replace("knows of no members yet", "not joined")
     text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
-    text = re.sub(r"from the (old|new)(?: members)?", r"\1", text)
+    text = re.sub(r"from the (old|new)(?: list)?", r"\1", text)
     text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
     for kind, pattern in _CLAIMS:
         for found in re.findall(pattern, text):
@@ -154,7 +154,7 @@ def _beside_tally(host, servers, members, named, label):
         return ""
     (lack, age), noun = lacks[0], label[:-1] if "votes" in label else "confirmation"
     text = f"needs {lack}{' more' * bool(agreed)} {noun}{'s' * (lack > 1)}"
-    text += f" from the {age} members" * bool(members.outgoing)
+    text += f" from the {age} list" * bool(members.outgoing)
     return text + "".join(f", {lack} from the new" for lack, _ in lacks[1:])
 
 

@@ -9,6 +9,7 @@ from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.receipts import Receipt
 from raftviz.core.explain.subject import argument_subject
 from raftviz.core.session.selection import PickedClient, PickedEntry
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SeatsMachine
 from raftviz.ui.panels.selection.model import inspect
@@ -90,6 +91,13 @@ def test_a_side_without_a_leader_must_elect_one_first():
 def test_a_side_counts_both_lists_of_voters():
     sides = stage_state(now(after(f"{JOINT}; partition S2"))).sides
     assert "2 of 3 old, 4 of 5 new" in {side.size_words for side in sides}
+
+
+def test_a_side_counts_both_lists_while_its_conclusion_is_hidden():
+    script = f"{THREE}; members S1 S2 S3 S4 S5; copy S3 -> S1 S2 S4 S5 up to 2; partition S1 S2"
+    moment = now(after(script))
+    hidden = attrs.evolve(moment, secrecy=Secrecy(hides_conclusions=True))
+    assert "1 of 3 old, 3 of 5 new" in {side.size_words for side in stage_state(hidden).sides}
 
 
 def test_a_count_of_seats_says_that_it_was_read():

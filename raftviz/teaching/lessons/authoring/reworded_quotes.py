@@ -25,7 +25,7 @@ _FORMER_WORDS = (
     "empty config ✗ booked too early miscounted",
     # Members, votes and state machines
     "voter voters old new names voted refuses refused ignores ignored applied skipped request +",
-    "free none",
+    "free none members",
 )
 
 _REWORDED = frozenset(" ".join(_FORMER_WORDS).split())

@@ -70,8 +70,8 @@ def side_states(
         is_plain = all_vote and (hides_conclusions or not best.members.outgoing)
         if is_plain:
             words = short = counted(len(running), "server")
-        elif best.members.outgoing and not hides_conclusions:
-            words, short = _joint_words(count)
+        elif best.members.outgoing:
+            words, short = _joint_words(count, hides_conclusions=hides_conclusions)
         else:
             words = f"{short} voters"
         if {*count.voters}.intersection(group) - running:
@@ -125,12 +125,12 @@ def _may_reverse(moment: Moment, cluster: State, running: set[int], *, can_commi
     return False
 
 
-def _joint_words(count: QuorumCount) -> tuple[str, str]:
-    """Count the running voters of both lists, or of the one that has too few, in full and in short."""
+def _joint_words(count: QuorumCount, *, hides_conclusions: bool) -> tuple[str, str]:
+    """Count the running voters of both lists, in full and in short. A conclusion names only a list with too few."""
     full, short = [], []
     for age, group in zip(("old", "new"), count.groups, strict=True):
         words = f"{len(group.agreed)} of {len(group.voters)} {age}"
-        if group.missing != 0:
+        if group.missing != 0 and not hides_conclusions:
             return f"{words} voters", words
         full.append(words)
         short.append(f"{len(group.agreed)} {age}")

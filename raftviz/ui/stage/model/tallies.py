@@ -54,7 +54,7 @@ class Tally(NamedTuple):
     @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
-        return f"copies of {self.label}" if self.entry_index else self.label
+        return f"{self.label} confirmed by" if self.entry_index else self.label
 
     @property
     def words(self) -> str:

@@ -45,7 +45,7 @@ def ring_at(moment, size=RING):
 
 def test_a_joint_tally_says_what_its_rows_count():
     keys = [shape.key[:2] for shape, _, _ in shapes.tallies(ring_at(now(run_of(JOINT))).tallies)]
-    assert ("tally heading", "copies of #3") in keys
+    assert ("tally heading", "#3 confirmed by") in keys
 
 
 def words_after(script, **changes):
@@ -154,7 +154,7 @@ def test_the_tokens_of_a_leader_keep_clear_of_its_tally(leader):
         (ASKS, RING, "needs 1 more vote"),
         (WROTE, RING, "#1 needs 2 more confirmations"),
         (READS, RING, "a read needs 1 more confirmation"),
-        (JOINT, RING, "#3 needs 1 more confirmation from the old members, 1 from the new"),
+        (JOINT, RING, "#3 needs 1 more confirmation from the old list, 1 from the new"),
         (ASKS, (0, 0), "votes from S1 S2 · needs 1 more"),
         (ASKS.replace("5", "9"), RING, "votes from S1 S2 · needs 3 more"),
     ],

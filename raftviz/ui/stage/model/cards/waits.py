@@ -239,7 +239,7 @@ def _need(count: QuorumCount, noun: str, subject: str = "") -> CountPart:
     short = f"needs {number} more" if count.agreed else f"needs {number}"
     whole = f"{short} {noun}s" if number > 1 else f"{short} {noun}"
     if count.members.outgoing:
-        whole += f" from the {age} members"
+        whole += f" from the {age} list"
         short += f" {age}"
     if lacks[1:]:
         whole += f", {lacks[1][0]} from the new"
