@@ -17,6 +17,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower
+from raftviz.raft.state_machine import command_words
 from raftviz.raft.variants import variant_named
 from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.requirements import Requirement, requirement_of
@@ -121,13 +122,15 @@ class _Proofs:
         match needed:
             case Requirement("has", ("leader", command), "false") if needs_leader:
                 if self._is_everywhere(command) or _only_holders_lead(command, self._world):
-                    return f"no server without {command} can win any more"
+                    return f"no server without {command_words(command)} can win any more"
             case Requirement("has", (server, command), "false"):
                 if any(host.id in self._keepers(command) for host in self._hosts(server)):
-                    return f"every later leader has {command}, so {server} never deletes it"
+                    return f"every later leader has {command_words(command)}, so {server} never deletes it"
             case Requirement("copies", (command,), "==" | "<" | "<=" as relation, int(limit)):
                 if len(self._keepers(command)) > limit - (relation == "<") >= 0:
-                    return f"every later leader has {command}, so no server deletes it"
+                    return (
+                        f"every later leader has {command_words(command)}, so no server deletes it"
+                    )
         return ""
 
     def _of_lost_entries(self, needed: Requirement) -> str:

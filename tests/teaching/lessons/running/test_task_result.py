@@ -4,6 +4,7 @@ from itertools import combinations
 
 import pytest
 
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.types import Copy, Crash, Elect, Partition, Restart
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.puzzles import puzzle_lesson
@@ -13,6 +14,7 @@ from raftviz.teaching.lessons.running.trials import action_of, solution_of
 from raftviz.teaching.puzzles import kinds
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from tests.course import shipped_lessons
+from tests.teaching.lessons.lesson_steps import step_of
 from tests.teaching.lessons.running import wanderer
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.running.wanderer import make_move, outlook_of
@@ -78,6 +80,23 @@ def test_a_lesson_says_why_its_task_is_lost():
     assert result_after(start_lesson(LOSE, BOARD), Copy(1, (2, 3))) == TaskResult(
         "lost", "The task is now impossible: no server without x=1 can win any more."
     )
+
+
+def test_the_reason_for_a_loss_names_a_booking_by_its_passenger():
+    run = step_of("replicating-a-command", "lose-an-entry")
+    assert result_after(run, Restart(3), Copy(1, (3,))) == TaskResult(
+        "lost", "The task is now impossible: no server without Eve's booking can win any more."
+    )
+
+
+def test_a_passenger_who_asks_again_can_replace_her_own_entry():
+    run = step_of("replicating-a-command", "lose-an-entry")
+    retry = act_from_text("wake C5 to S3", 5)
+    for move in (*map(Restart, (3, 4, 5)), Elect(3, (4, 5)), retry, Copy(3, (1,))):
+        make_move(run, move)
+    assert not run.current.is_done
+    make_move(run, Copy(3, (2,)))
+    assert run.current.is_done
 
 
 @pytest.mark.parametrize(("move", "state"), [(Elect(2, (3,)), "open"), (Crash(5), "lost")])
