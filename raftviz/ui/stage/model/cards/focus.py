@@ -46,16 +46,18 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     is_outlined: bool = True
     named_indexes: frozenset[int] | None = None
     of_verdict: frozenset[StoredEntry] = frozenset()
-    """The entries that the rule of a student's decision has compared. They replace all other outlines."""
+    """The entries that the rule of a student's decision has compared."""
 
     def outlined_indexes(self, server: int, log: Log) -> set[int]:
-        """Return the indexes that the sentence outlines in the log of a server."""
-        if self.of_verdict:
-            return {
-                index
-                for owner, index, term in self.of_verdict
-                if owner == server and log.term_at(index) == term
-            }
+        """Return the indexes that the sentence or a verdict outlines in the log of a server."""
+        compared = {
+            index
+            for owner, index, term in self.of_verdict
+            if owner == server and log.term_at(index) == term
+        }
+        return compared | self._named_in(server, log)
+
+    def _named_in(self, server: int, log: Log) -> set[int]:
         indexes = {
             entry.index
             for entry in (self.entries if self.is_outlined else ())
