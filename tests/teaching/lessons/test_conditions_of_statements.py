@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 
-LESSONS = {int(found.path.name[:2]): found for found in shipped_lessons()[:18]}
+LESSONS = {int(found.path.name[:2]): found for found in shipped_lessons()}
 
 
 def text_of(number):
@@ -38,7 +38,7 @@ def test_a_definition_names_its_condition(word, condition) -> None:
         (12, "Vote first, store later", "own term"),
         (16, "Summary", "members"),
         (17, "Summary", "previous change"),
-        (17, "It really happened", "single-server"),
+        (40, "The missing rule", "single-server"),
     ],
 )
 def test_a_step_names_the_condition_of_its_statement(number, title, condition) -> None:
