@@ -9,8 +9,8 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
+    from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
     from raftviz.teaching.lessons.running.step_progress import Answer
-    from raftviz.teaching.lessons.running.wins import ChangedRuleWin
     from raftviz.ui.stories.player import StoryPlayer
 
 # Imports inside functions make the window open faster.
@@ -97,7 +97,7 @@ class SideTrips(QObject):
     def play_against_raft(self, win: "ChangedRuleWin") -> None:
         """Play the moves of a win with Raft's rules."""
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.lessons.raft_story import story_against_raft
+        from raftviz.ui.teaching.lessons.against_raft_story import story_against_raft
 
         self.close()
         review = StoryPlayer(self._context, self)

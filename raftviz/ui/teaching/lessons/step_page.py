@@ -19,6 +19,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons import cards
+from raftviz.ui.teaching.lessons.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.folded_lines import EARLIER, FoldedLine, FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import first_tries
@@ -26,7 +27,6 @@ from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.proof_card import ProofCard
-from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.result_card import ResultCard
 from raftviz.ui.teaching.lessons.scrolling import StepArea, next_to_do
 from raftviz.ui.teaching.lessons.slide_column import ColumnSizes, SlideColumn, shared_sizes

@@ -45,16 +45,16 @@ from raftviz.ui.base.widgets.labels import (
 from raftviz.ui.base.widgets.markdown import is_step_link, rich_text
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons import cards
+from raftviz.ui.teaching.lessons.against_raft_cards import AgainstRaftCard, raft_offers
+from raftviz.ui.teaching.lessons.challenge_cards import MovesCard, wrong_rule_widgets
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.folded_lines import EARLIER, FoldedLines
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
-from raftviz.ui.teaching.lessons.move_cards import MovesCard, wrong_rule_widgets
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import SEVERAL_HANDS, PredictCard, add_slide_question
-from raftviz.ui.teaching.lessons.raft_cards import AgainstRaftCard, raft_offers
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 from raftviz.ui.teaching.lessons.result_card import result_card
 from raftviz.ui.teaching.lessons.slide_column import SlideColumn

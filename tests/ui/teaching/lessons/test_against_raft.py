@@ -11,13 +11,13 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Elect
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin, win_to_repeat
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.wins import ChangedRuleWin, win_to_repeat
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.stories.story import SideStory, StoryStops
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
-from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT, AgainstRaftCard
-from raftviz.ui.teaching.lessons.raft_story import story_against_raft
+from raftviz.ui.teaching.lessons.against_raft_cards import AGAINST_RAFT, AgainstRaftCard
+from raftviz.ui.teaching.lessons.against_raft_story import story_against_raft
 from tests.teaching.lessons.sample_lessons import lesson_file, start_lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.lesson_panel import click, panel, play, words

@@ -5,8 +5,8 @@ from functools import partial
 
 from PySide6.QtWidgets import QWidget
 
+from raftviz.teaching.lessons.running.against_raft_offer import win_to_repeat
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.wins import win_to_repeat
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.stories.player import StoryPlayer

@@ -11,8 +11,8 @@ from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.teaching.home.controller import HomeController
-from raftviz.ui.teaching.lessons.move_cards import WrongRuleCard
-from raftviz.ui.teaching.lessons.raft_cards import AGAINST_RAFT
+from raftviz.ui.teaching.lessons.against_raft_cards import AGAINST_RAFT
+from raftviz.ui.teaching.lessons.challenge_cards import WrongRuleCard
 from tests.teaching.lessons.sample_lessons import challenge_text
 from tests.ui.teaching.lessons.challenge_window import type_action, words
 from tests.ui.user import Person, SharedWindow

@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.running.against_raft import (
     repeat_with_raft,
     rule_behind,
 )
-from raftviz.teaching.lessons.running.wins import ChangedRuleWin
+from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
