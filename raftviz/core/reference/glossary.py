@@ -116,7 +116,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "committed",
-        "When a [leader] has counted a [majority] of copies of an [entry] of its own [term], this entry "
+        "When a [leader] has counted copies of an [entry] of its own [term] on a [majority], this entry "
         "and all before it are committed. The leaders of all later terms have these entries, so servers "
         "can [apply] them.",
         "§5.3, §5.4.2",
