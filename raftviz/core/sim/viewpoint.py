@@ -17,7 +17,12 @@ from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.partial_state import LATER_ENTRIES, OF_HOST, UNKNOWN_COMMAND, PartlyKnownHost
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, RequestVoteRequest
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    InstallSnapshotRequest,
+    RequestVoteRequest,
+)
 from raftviz.raft.server import Leader, Persistent, Server
 
 LAST, PREVIOUS = Command("last"), Command("…")
@@ -85,7 +90,7 @@ def has_confirmed(host: Host) -> bool:
 
 
 def _other(number: int, me: Server, flight: Flight | None) -> Host:
-    """Return what a message tells about its sender, and what a leader has counted before this message."""
+    """Return what a message tells about its sender, and what a leader knows about a follower."""
     message = flight.message if flight and flight.source == number else None
     server, unknown = Server(number), {*OF_HOST, LATER_ENTRIES}
     if (term := getattr(message, "term", None)) is not None:
@@ -104,6 +109,8 @@ def _other(number: int, me: Server, flight: Flight | None) -> Host:
         unknown -= {"log", "role"}
     elif isinstance(me.role, Leader):
         match = me.role.match_index.get(number, 0)
+        if isinstance(message, AppendEntriesResponse) and message.success:
+            match = max(match, message.match_index * (term == me.current_term))
         if match and match >= me.log.snapshot_index:
             server = server.with_log(me.log.truncate_from(match + 1))
             unknown.remove("log")

@@ -15,6 +15,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import counts_at, event_counts
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, known_responses
+from raftviz.core.sim.viewpoint import has_confirmed
 from raftviz.raft.extensions.reasons import ANSWER_READS, COUNT_PRE_VOTE
 from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION
 from raftviz.raft.server import Follower, Leader
@@ -162,15 +163,30 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     others = [server for server in count.agreed if server != host.id]
     if len(others) > 1 and len(count.voters) <= MOST_NAMED:
         others.sort(key=partial(_age_of_response, moment, host.id, count, end), reverse=True)
+    arriving = _arriving_copies(moment, count)
     rows, titles = [], ("old", "new") if count.members.outgoing else (label,)
     for title, group in zip(titles, count.groups, strict=True):
         names = tuple([moment.naming.name(at) for at in (host.id, *others) if at in group.agreed])
         if hides_need:
+            names += tuple([moment.naming.name(at) for at in arriving if at in group.voters])
             rows.append(TallyRow(title, names, 0))
         else:
             rows.append(TallyRow(title, names[: group.needed], group.missing or 0))
     index = count.number if count.what is Counted.COPIES else 0
     return Tally(host.id, label, tuple(rows), hides_need, index)
+
+
+def _arriving_copies(moment: Moment, count: QuorumCount) -> list[int]:
+    """Return who confirms a copy in the response about which a student decides. The rows show this copy, too."""
+    if moment.secrecy.viewpoint is None or count.what is not Counted.COPIES:
+        return []
+    return [
+        server
+        for server, host in moment.state.hosts.items()
+        if server not in count.agreed
+        and has_confirmed(host)
+        and host.server.log.last_index >= count.number
+    ]
 
 
 def _age_of_response(moment: Moment, server: int, count: QuorumCount, end: int, voter: int) -> int:

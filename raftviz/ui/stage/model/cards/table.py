@@ -384,9 +384,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         rows.append(LogRow(server, head_of(state, host), body, note, pointers, facts=facts))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))
-    arriving = getattr(flight.message, "match_index", 0) if flight else 0
-    last_indexes = min(arriving, me.log.last_index), *[log.last_index for log in logs]
-    ends = {(named or 0) + 1, me.commit_index + 1, *last_indexes} - {0, 1}
+    ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
     return LogsTable(
