@@ -81,8 +81,8 @@ BUG_FACTS = {
     "boundary_term_lost": ("refuses", "never gets"),
     "snapshot_clears_log": ("deletes Bob", "loses"),
     "direct_switch": ("joint consensus", "same term"),
-    "several_changes_at_once": ("new members", "same term"),
-    "change_without_own_entry": ("new members", "loses"),
+    "several_changes_at_once": ("list of members", "same term"),
+    "change_without_own_entry": ("list of members", "loses"),
     "removed_too_early": ("starts no election", "no server wins"),
 }
 """By the changed rule, words from its stored story: of the deciding move, and of the harm."""
