@@ -13,6 +13,7 @@ from raftviz.core.session.selection import Picked
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_question import PictureQuestion, Reach
 from raftviz.ui.base.session.selector import SessionSelector
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.answer_forms import AnswerForm, Mark
 
 
@@ -104,6 +105,8 @@ class PictureForm(AnswerForm):
             frozenset(answers.values), self._toggle, reach=answers.reach, leave=self._take_focus
         )
         self._arrange(self.instruction)
+        if self.none_button:  # Dashed like the objects. A plain row would look like a filled field.
+            set_style_property(self.none_button, "candidate", "true")
 
     def _toggle(self, picked: Picked) -> None:
         own = self.answers.values[picked]

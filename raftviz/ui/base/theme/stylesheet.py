@@ -187,6 +187,7 @@ QPushButton[choice="true"]:disabled { color: $text; }
 QPushButton[choice="true"]:checked { background: $accent_soft; border: 2px solid $accent;
     padding: 5px 11px; font-weight: 600; }
 QPushButton[choice="true"]:focus { border-color: $text; }
+QPushButton[candidate="true"]:!checked:!focus { border: 1px dashed $accent; }
 QPushButton[waits="true"]:disabled { color: $muted; background: transparent;
     border: 1px dashed $faint; }
 QPushButton[chosen="true"] { border: 2px solid $accent; padding: 5px 11px; font-weight: 600; }
