@@ -1,4 +1,4 @@
-"""Run the recorders of the guide “Log file reference” that are written in Go, Java and Rust.
+"""Run the recorders of the guide “Debug your own Raft” that are written in Go, Java and Rust.
 
 ``python -m tests.guides.recorders`` compiles each recorder, lets it write a recording, and opens the
 recording. Languages whose compiler is missing are skipped.

@@ -1,4 +1,8 @@
-"""Scenarios in which a variant slows the cluster down or violates a property."""
+"""Scenarios in which a variant slows the cluster down or violates a property.
+
+A variant with the field ``unsafe_if`` also needs a scenario in ``UNSAFE_IF`` (``test_progress.py``). If random runs
+find its effect only in a rare situation, add it to ``RARE`` (``test_found_by_random_runs.py``).
+"""
 
 from collections.abc import Callable
 

@@ -91,7 +91,8 @@ _EFFECTS: dict[str, str] = {}
 WRONG_REPAIRS: dict[str, _Function] = {}
 """A wrong repair for each rule that has only one variant, by the name of the rule.
 
-Students could take this code for the correct code.
+A question about a bug offers two wrong versions of the rule as answers, and this code is the second one.
+Students could take it for the correct code.
 """
 
 

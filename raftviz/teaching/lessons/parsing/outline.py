@@ -307,7 +307,9 @@ def place_in_list(
 ) -> ListPlace:
     """Return the key that sorts lessons.
 
-    Challenges follow the lessons with the same ``order``, and those that count moves come first.
+    Challenges follow the lessons with the same ``order``, and those that count moves come first. So a
+    challenge takes the ``order`` of its chapter's last lesson. To insert a lesson into the course, raise the
+    ``order`` of all later lessons and challenges, and the numbers of their files.
     """
     return order, is_challenge, not counts_moves, path.name if is_challenge else name_of(path)
 

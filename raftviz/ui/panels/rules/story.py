@@ -1,4 +1,7 @@
-"""The story of a verdict: its moves, and the picture of the rows after the selected move."""
+"""The story of a verdict: its moves, and the picture of the rows after the selected move.
+
+The panel *Rules* covers the stage. So it draws the story itself, instead of using a ``StoryPlayer``.
+"""
 
 from html import escape
 from math import ceil

@@ -58,7 +58,10 @@ NEEDED_LESSONS = {
     "four-servers": 7,
     "different-commands": 10,
 }
-"""For each hunt, the number of the last lesson that teaches a rule which the hunt needs."""
+"""For each hunt, the number of the last lesson that teaches a rule which the hunt needs.
+
+The hunts have the same order here as in the chapter *Find the bug*.
+"""
 
 
 class LessonSheets:

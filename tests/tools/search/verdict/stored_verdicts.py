@@ -3,6 +3,8 @@
 ``python -m tests.tools.search.verdict.stored_verdicts`` tells the stored stories again, and searches only for new
 alternatives and for those that you name. With ``--all``, it repeats each search, and also searches for harm where
 an argument says that there is none. This takes a quarter of an hour.
+
+If a harm needs leases, snapshots, changes of the members or the clock, first write its moves in ``written_scripts.py``.
 """
 
 import sys
