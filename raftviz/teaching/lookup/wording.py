@@ -27,7 +27,7 @@ SYNONYMS = (
     "delete truncate discard erase overwrite overwritten replace undo undone remove clear wipe; "
     "lose lost loss vanish disappear drop survive; lose lost overwrite overwritten; delay postpone; "
     "lose forget forgetting forgot forgotten; product system software; rely depend used; "
-    "crash fail failure die dies dead kill offline outage; "
+    "crash fail failure die dead kill offline outage; "
     "restart reboot recover return rejoin reconnect; disk durable persist fsync flush save storage; "
     "memory volatile ram; background asynchronous async lazily; damage corrupt garbled wrong; "
     "old stale outdated former deposed; previous prev earlier prior older past; new fresh next; "
@@ -70,6 +70,12 @@ _PHRASES = {
 }
 """Patterns of several words that mean one word."""
 
+_SHORT_VERBS = {
+    r"add(ed|ing)": "add",
+    r"([dlt])(ies|ied|ying)": r"\1ie",
+}
+"""Forms that the stemmer of the index cuts too short. It turns “tied” into “ti”, but keeps “tie”."""
+
 _OTHER_SCRIPT = r"[^\x00-\u036f\u1e00-\u1eff]"
 """A character that is not Latin. Chinese or Japanese text has no spaces around an English word."""
 
@@ -81,7 +87,7 @@ _WORD_BORDER = re.compile(
 def split_words(text: str) -> list[str]:
     """Return the words in lower case. ``commitIndex`` and ``commit_index`` are two words each."""
     words = " ".join(words_in(_WORD_BORDER.sub(" ", text).lower()))
-    for phrase, word in _PHRASES.items():
+    for phrase, word in (_PHRASES | _SHORT_VERBS).items():
         words = re.sub(rf"\b{phrase}\b", word, words)
     return words.split()
 

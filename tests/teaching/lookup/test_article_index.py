@@ -88,6 +88,16 @@ def test_unknown_words_hide_no_match(index: ArticleIndex, typed: str) -> None:
     assert index.search(f"zebras genuinely {typed} worthwhile 是什么") == index.search(typed)
 
 
+@pytest.mark.parametrize(
+    "forms",
+    ["add adds added adding", "die dies died dying", "lie lies lied lying", "tie ties tied tying"],
+)
+def test_each_form_of_a_short_verb_finds_all_others(forms: str) -> None:
+    with closing(ArticleIndex()) as texts:
+        texts.add(Article("Question", "", form, form) for form in forms.split())
+        assert {len(texts.search(form)) for form in forms.split()} == {4}
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "rule"),
