@@ -195,7 +195,7 @@ class MainWindow(WindowParts):
         from raftviz.ui.shell.stop_view import StopView
 
         SlideLayout(self, self.presenter.title_card)
-        StopView(self, ProjectedBar(self, self.presenter.prompt).point_at)
+        StopView(self, ProjectedBar(self, self.presenter.prompt).point_at, self.presenter.spotlight)
         PictureCover(self.context, self.places, is_projected=False)
         PictureCover(self.context, self.presenter.title_card, is_projected=True)
 

@@ -24,8 +24,11 @@ _MARGIN = 16
 class StopView(Overlay):
     """Covers the stage while the window shows a figure. It exists while a plan is open."""
 
-    def __init__(self, window: WindowParts, point_at: Callable[[Picked | None], None]) -> None:
+    def __init__(
+        self, window: WindowParts, point_at: Callable[[Picked | None], None], spotlight: Overlay
+    ) -> None:
         super().__init__(window.stage)
+        self._spotlight = spotlight
         self.setAccessibleName("Figure")
         self._window, self._controller = window, window.context.session
         plans = window.context.get(ClassPlans)
@@ -76,6 +79,7 @@ class StopView(Overlay):
         if (is_on_slide or session.is_on_whiteboard) and not self._window.canvas.planner.is_active:
             self._columns, self._labels = longest_log(shown), shown.labels
             self.cover()
+            self._spotlight.raise_()
             self.update()
         else:
             self.hide()

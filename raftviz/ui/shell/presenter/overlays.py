@@ -104,15 +104,30 @@ class Spotlight(Overlay):
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
 
     def bright_area(self) -> QPainterPath:
-        """Return a circle around the selected server. If no server is selected, return everything."""
-        picture, server = self._window.canvas.picture, self._window.context.session.selected_server
-        path = QPainterPath()
+        """Return the area of the selected server. If no selected server is visible, return everything."""
+        server = self._window.context.session.selected_server
+        overlays = self._window.stage.findChildren(Overlay)
+        covers = [overlay for overlay in overlays if overlay is not self and overlay.isVisible()]
+        path = self._card_in(covers[-1], server) if covers else self._circle_on_ring(server)
+        if path.isEmpty():
+            path.addRect(QRectF(self.rect()))
+        return path
+
+    def _circle_on_ring(self, server: int | None) -> QPainterPath:
+        picture, path = self._window.canvas.picture, QPainterPath()
         for sign in picture.servers if picture else ():
             if sign.id == server:
                 reach = sign.radius * 2.1
                 path.addEllipse(QPointF(sign.x, sign.y), reach, reach)
-        if path.isEmpty():
-            path.addRect(QRectF(self.rect()))
+        return path
+
+    def _card_in(self, cover: Overlay, server: int | None) -> QPainterPath:
+        """Return the card of a server in a figure. Other covers, such as two endings, have no single card for it."""
+        from raftviz.ui.shell.stop_view import StopView
+
+        path = QPainterPath()
+        if isinstance(cover, StopView) and server in cover.server_boxes:
+            path.addRect(QRectF(*cover.server_boxes[server]))
         return path
 
 

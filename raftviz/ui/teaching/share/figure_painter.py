@@ -67,11 +67,7 @@ def paint_figure(
     fates = fate_pieces(answers, grid, (0, 0), table.focus.deletions) if answers else ()
     marks = user_marks(table, grid, frozenset(), pointed) if pointed else ()
     _paint_at(painter, QPointF(x, y), [*logs_pieces(table, grid), *marks, *fates], theme)
-    boxes = {table.rows[at].server: grid.head(at) for at in grid.places.visible}
-    return {
-        server: box._replace(x=box.x + x, y=box.y + y, w=grid.right - box.x)
-        for server, box in boxes.items()
-    }
+    return {table.rows[at].server: grid.card(at).moved(x, y) for at in grid.places.visible}
 
 
 def _room(width: float, height: float) -> LogsRoom:

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.base.theme.primitives import Label
@@ -158,6 +159,29 @@ class TestPoll:
         press(person, "present")
         QApplication.processEvents()
         assert "Can Raft still lose it?" in projected(person)
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestSpotlightOnAFigure:
+    def dimmed_servers(self, person: Person) -> list[int]:
+        """Return the servers whose cards have a dark background."""
+        image = person.window.stage.grab().toImage()
+        boxes = person.window.findChild(StopView).server_boxes
+        places = {server: map(round, box.at(0.95, 0.5)) for server, box in boxes.items()}
+        return [server for server, at in places.items() if image.pixelColor(*at).lightness() < 128]
+
+    def test_it_dims_all_cards_except_the_selected_one(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        person.window.controller.select(PickedServer(2))
+        person.press("Ctrl+L")
+        assert self.dimmed_servers(person) == [1, 3, 4, 5]
+
+    def test_it_stays_in_front_when_the_figure_is_drawn_again(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        person.press("Ctrl+L")
+        person.window.controller.select(PickedServer(4))
+        person.window.controller.refresh()
+        assert self.dimmed_servers(person) == [1, 2, 3, 5]
 
 
 @pytest.mark.usefixtures("one_screen")
