@@ -9,10 +9,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import attrs
+
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.raft.server import Server
 from raftviz.system.generators import result_of
+from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slides import preparing
@@ -29,6 +32,7 @@ from raftviz.teaching.lessons.progress.resuming import resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonText
+from raftviz.ui.teaching.classes.vote_stories import following_answer
 
 
 def _cluster(session: Session) -> str:
@@ -52,6 +56,23 @@ def _server(server: Server) -> str:
     """Return the term, vote, known leader, commit index and terms of the entries, such as “t2 v1 l1 c1 1,2”."""
     log = ",".join(str(entry.term) for entry in server.log) or "-"
     return f"t{server.current_term} v{server.voted_for} l{server.leader_id} c{server.commit_index} {log}"
+
+
+def saved_run(session: Session) -> dict[str, Any]:
+    """Return the shown position, the time and owner of each event, and each attempt of a client."""
+    shown, branch = _position(session), session.branch
+    events, attempts = [], {}
+    for count in range(1, len(branch) + 1):
+        session.seek_event(count)
+        events.append(f"{branch.time_at(count)}:{branch[count - 1].part}")
+        for client in session.moment.state.clients.values():
+            if request := client.operation:
+                attempts.setdefault((client.id, request.attempts, request.asked), count)
+    return {
+        "position": shown,
+        "events": events,
+        "attempts": [[count, *attempt] for attempt, count in attempts.items()],
+    }
 
 
 def points(assignment: Assignment, work: Submission) -> dict[str, Any]:
@@ -148,6 +169,12 @@ def resumed_work(store: ProgressStore, text: LessonText) -> dict[str, Any] | Non
     }
 
 
+def resumed_with_own_bug(store: ProgressStore, text: LessonText) -> dict[str, Any] | None:
+    """Return ``resumed_work``. A hunt hides the bug that the student has drawn."""
+    place = find_place(store, text)
+    return place and resumed_work(store, attrs.evolve(text, draw=place.draw))
+
+
 def _with_all_stops(slide: Slide, folder: Path) -> PreparedSlide:
     prepared = result_of(preparing(slide, folder, ()))
     while prepared.has_stop(len(prepared.stops)):
@@ -166,6 +193,21 @@ def slide_stops(slide: Slide, folder: Path) -> list[Any]:
         if stop.state and stop.state.is_asking:
             found[-1].append(prepared.correct_answer(prepared.run.current.question))
     return [*found, *(error.message for error in prepared.unknown_stops)]
+
+
+def wrong_answer_stops(slide: Slide, folder: Path) -> dict[str, Any]:
+    """Return each wrong decision that a slide plays, the positions at its stops, and whether it does harm."""
+    prepared, found = _with_all_stops(slide, folder), {}
+    for stop in prepared.stops if prepared.choices.shows_other_answer else ():
+        prepared.restore(stop)
+        asked = asked_question(prepared)
+        if asked and asked.decision and not asked.is_open and asked.question.id not in found:
+            run, positions = result_of(following_answer(asked, asked.worst_answer)).run, []
+            for cursor in run.stops:
+                run.restore_cursor(cursor)
+                positions.append(_position(run))
+            found[asked.question.id] = [asked.worst_answer, positions, bool(run.violations)]
+    return found
 
 
 def slide_contents(slide: Slide, folder: Path) -> dict[str, Any]:
