@@ -6,7 +6,6 @@ import multiprocessing
 import os
 import shutil
 from collections.abc import Iterator
-from contextlib import chdir
 from itertools import count
 from multiprocessing.context import BaseContext
 from pathlib import Path
@@ -17,12 +16,8 @@ from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 from hypothesis.internal.entropy import deterministic_PRNG
 
-# Do not show the windows of tests on the screen, but on two virtual screens. The second one is small and has
-# negative coordinates and another scale factor. Qt reads this variable when it starts. It accepts no colon in
-# the path, so omit the drive letter on Windows.
-os.environ["QT_QPA_PLATFORM"] = (
-    f"offscreen:configfile={os.path.splitdrive(Path(__file__).with_name('screens.json'))[1]}"
-)
+# Do not show the windows of tests on the screen.
+os.environ["QT_QPA_PLATFORM"] = "offscreen"
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QSettings, QTimer
 from PySide6.QtWidgets import QApplication
@@ -34,6 +29,7 @@ from raftviz.system import process_context
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.ui.qapplication import prepare_fonts
 from tests.course import shipped_course, use_sample_course
+from tests.virtual_screens import virtual_screens
 
 # Show the compared values if an assertion fails in a helper module.
 pytest.register_assert_rewrite(
@@ -125,15 +121,10 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 
 @pytest.fixture(scope="session", autouse=True)
-def screens_on_windows(request: pytest.FixtureRequest) -> None:
-    """Start Qt on the drive of ``screens.json``. In a folder on another drive, Qt would end the process.
-
-    Child processes can start in any folder, so they get the default screen.
-    """
-    if IS_WINDOWS:
-        with chdir(Path(__file__).parent):
-            request.getfixturevalue("qapp")
-        os.environ["QT_QPA_PLATFORM"] = "offscreen"
+def started_qt(request: pytest.FixtureRequest) -> None:
+    """Start Qt with two virtual screens, before a tested command can start it with one."""
+    with virtual_screens():
+        request.getfixturevalue("qapp")
 
 
 @pytest.fixture(scope="session")

@@ -4,12 +4,10 @@ Git keeps each version of a picture, so name the pictures that you want to updat
 """
 
 import argparse
-import os
 import time
 from collections.abc import Iterator
 from contextlib import chdir, contextmanager
 from io import BytesIO
-from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from PIL import Image, ImageOps
@@ -17,6 +15,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
+from raftviz.ui.qapplication import application
 from raftviz.ui.screenshot import dispose, image_of, still_window
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.help.guide_page import picture_file
@@ -24,6 +23,7 @@ from tests.guides.animation import ANIMATIONS
 from tests.guides.scenes import SCENES, SIZE, wait_until
 from tests.guides.tables import GUIDES
 from tests.ui.screenshots.situations import quiet
+from tests.virtual_screens import virtual_screens
 
 PICTURES = GUIDES.with_name("pictures")
 
@@ -72,8 +72,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", nargs="+", choices=names, default=names)
     # Dialogs shrink to the screen, so use the large virtual screen of the tests.
-    screens = os.path.splitdrive(Path(__file__).parents[1] / "screens.json")[1]
-    os.environ["QT_QPA_PLATFORM"] = f"offscreen:configfile={screens}"
+    with virtual_screens():
+        application(screen=False)
     for name in parser.parse_args().only:
         if name in ANIMATIONS:
             save_animation(name)
