@@ -91,6 +91,12 @@ def pytest_configure(config: pytest.Config) -> None:
         option.markexpr = "not slow"
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Count each long test among the slow ones."""
+    if item.get_closest_marker("long"):
+        item.add_marker("slow")
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Skip the tests that this system cannot run, with the reasons in their marks."""
     lacks = {"posix": IS_WINDOWS, "not_in_wine": _is_wine()}

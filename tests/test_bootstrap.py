@@ -579,7 +579,7 @@ def test_printing_the_version_does_not_change_the_metadata_of_pip(start: Start) 
     assert metadata.Distribution.at(installed).version == "0.1"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_first_start", [True, False])
 def test_the_tests_install_their_tools_once(start: Start, is_first_start: bool) -> None:
     before = [] if is_first_start else [str(start.clone)]

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_without_the_extras_the_window_plays_a_lesson(clone: Path, tmp_path: Path) -> None:
     for folder in ("raftviz", "assets", "lessons"):
         shutil.copytree(clone / folder, tmp_path / folder, ignore=shutil.ignore_patterns("extras"))

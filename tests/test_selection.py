@@ -1,5 +1,6 @@
 """Which tests a command selects."""
 
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -23,3 +24,27 @@ def test_only_a_command_without_a_selection_omits_slow_tests(given: dict, marks:
     config = SimpleNamespace(option=SimpleNamespace(**usual | given))
     pytest_configure(config)
     assert config.option.markexpr == marks
+
+
+@pytest.mark.long
+def test_a_long_test_is_also_slow(request: pytest.FixtureRequest) -> None:
+    assert request.node.get_closest_marker("slow")
+
+
+@pytest.mark.parametrize(
+    "pattern",
+    [
+        "raft/**/*.py",
+        "core/properties/*.py",
+        "compat/*.py",
+        "**/test_*edition*.py",
+        "files/test_older_files.py",
+        "teaching/homework/test_stored_work.py",
+    ],
+)
+def test_each_change_runs_the_tests_of_raft_and_of_earlier_releases(
+    clone: Path, pattern: str
+) -> None:
+    files = list((clone / "tests").glob(pattern))
+    assert files
+    assert [file for file in files if b"mark.long" in file.read_bytes()] == []

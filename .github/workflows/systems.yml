@@ -1,4 +1,5 @@
 # Checks the code, runs the tests and builds the app on Linux, Windows and macOS.
+# The long tests run weekly, for a tag, and if you start the workflow yourself.
 # For a tag, it attaches the three apps to a release.
 name: Test and build
 
@@ -7,13 +8,15 @@ on:
     branches: [main]
     tags: ["**"]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -36,6 +39,35 @@ jobs:
       - run: ruff format --check
       - run: mypy
       - run: lint-imports
+
+  all:
+    name: all stages of .ci/run
+    if: github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12 # The script installs packages of Debian.
+      options: --init --shm-size 2g # for tests that end processes, and for the browsers
+    timeout-minutes: 180
+    env:
+      DEBIAN_FRONTEND: noninteractive
+      LANG: C.UTF-8
+    steps:
+      - name: Prepare the container
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends bzip2 ca-certificates git python3-venv
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # The version of raftviz counts all commits.
+          persist-credentials: false
+
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+
+      - run: .ci/run all
 
   system:
     name: ${{ matrix.task }} on ${{ matrix.os }}
@@ -90,10 +122,11 @@ jobs:
         if: matrix.task == 'test'
         env:
           RAFTVIZ_REQUIRE_GO: 1 # A test that finds no Go fails instead of being skipped.
+          MARKS: ${{ (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'slow' || 'not long' }}
         shell: bash
         run: |
           python3 -m raftviz test
-          python3 -m raftviz test --slow
+          python3 -m raftviz test --slow -m "$MARKS"
 
       - name: Build and check the app
         if: matrix.task == 'build'
@@ -116,7 +149,7 @@ jobs:
   release:
     name: attach the apps to the release
     if: github.ref_type == 'tag'
-    needs: [check, system]
+    needs: [check, all, system]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:

@@ -26,7 +26,7 @@ def sim():
     return sim
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("ending", ["raft", "jsonl", "html"])
 def test_a_saved_branch_opens_with_its_own_state(sim, tmp_path, ending):
     other = sim.branch()
@@ -45,7 +45,7 @@ def test_an_opened_session_continues_like_the_original(sim, tmp_path):
     assert [mark.name for mark in opened._session.bookmarks] == ["here"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_images_need_no_display_and_load_no_qt(tmp_path, monkeypatch):
     monkeypatch.delenv("DISPLAY", raising=False)
     monkeypatch.setenv("QT_QPA_PLATFORM", "xcb")
@@ -58,7 +58,7 @@ def test_images_need_no_display_and_load_no_qt(tmp_path, monkeypatch):
         assert (png.format, gif.format) == ("PNG", "GIF")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_picture_shows_an_earlier_time(sim, tmp_path):
     earlier = Simulation(3, seed=7)
     earlier.run(120)
@@ -72,7 +72,7 @@ def test_a_picture_shows_an_earlier_time(sim, tmp_path):
     assert a == b != c
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "start"), [("a.pdf", b"%PDF"), ("a.png", b"\x89PNG")])
 def test_each_picture_accepts_a_time(sim, tmp_path, name, start):
     sim.save(tmp_path / name, at_ms=0)
@@ -101,14 +101,14 @@ def test_saving_keeps_another_kind_of_file(sim, tmp_path, name):
     assert (tmp_path / name).read_text() == "raft 1\ncluster 3\n"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_error_of_the_other_process_is_raised(sim, tmp_path):
     with pytest.raises(Error, match=r"^[^\n]*90[^\n]*$"):
         sim.save(tmp_path / "a.html", from_ms=90, to_ms=80)
     assert not [*tmp_path.iterdir()]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_show_without_a_screen_is_an_error(sim, monkeypatch):
     monkeypatch.setenv("QT_QPA_PLATFORM", "offscreen")
     with pytest.raises(Error, match=re.escape(NO_SCREEN)):
@@ -155,7 +155,7 @@ def test_open_warns_about_a_failed_expectation(tmp_path):
         raftviz.open(tmp_path / "a.raft")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("path", "keywords", "named"),
     [
@@ -171,7 +171,7 @@ def test_open_names_a_mistake(path, keywords, named):
         raftviz.open(path, **keywords)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_notebook_runs_and_shows_two_different_pages(tmp_path):
     notebook = json.loads(asset_path("raft-in-python.ipynb").read_text(encoding="utf-8"))
     names, shown = {}, []
@@ -188,7 +188,7 @@ def test_the_notebook_runs_and_shows_two_different_pages(tmp_path):
     assert shown[0] != shown[1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_logs_of_etcd_do_not_claim_that_a_log_is_empty(tmp_path):
     lines = [
         "1 became follower at term 0",

@@ -66,7 +66,7 @@ READINGS = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("read", READINGS.values(), ids=READINGS)
 def test_reading_the_end_costs_the_same_in_a_long_run(read):
     def work(duration):

@@ -140,7 +140,7 @@ def test_a_saved_run_keeps_a_long_condition(tmp_path: Path, suffix: str) -> None
     assert raftviz.open(tmp_path / f"run.{suffix}").events == simulation.events
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_page_can_show_a_run_with_conditions(
     simulation: raftviz.Simulation, tmp_path: Path
 ) -> None:

@@ -4,13 +4,14 @@ import os
 import shutil
 from pathlib import Path
 
+import pytest
 from selenium import webdriver
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.by import By
 from selenium.webdriver.remote.webelement import WebElement
 from selenium.webdriver.support.wait import WebDriverWait
 
-BROWSERS = ("chromium", "firefox")
+BROWSERS = ("chromium", pytest.param("firefox", marks=pytest.mark.long))
 PHONE, LAPTOP = (375, 667), (1366, 680)
 """The size of the page on the screen, without the bars of the browser."""
 
@@ -29,7 +30,7 @@ _CHROMIUM_OPTIONS = (
 def _program(*names: str) -> str:
     """Return the path of a program. Without a path, Selenium would try to download the program."""
     found = next(filter(None, map(shutil.which, names)), None)
-    assert found, f"These tests need the program {names[0]}. The script .ci/run installs it."
+    assert found, f"These tests need the program {names[0]}. “.ci/run browsers” installs it."
     return found
 
 

@@ -31,6 +31,8 @@ from tests.ui.teaching.homework.page_student import buttons_of, press, run_of
 from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.long
+
 ITEMS = f"""{OWN_LESSON}- 4 points: [Split votes](lesson:split-votes)
 - 5 points: [Test](test:questions?questions=3)
 - 1 point: [Number](lesson:number)

@@ -12,6 +12,8 @@ from tests.browsers.browser import PHONE, Browser
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.ui.teaching.share.pages import BRANCHES, session_of, whole, write_page
 
+pytestmark = pytest.mark.long
+
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 
 

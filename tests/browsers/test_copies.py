@@ -12,7 +12,7 @@ from tests.browsers.browser import BROWSERS, Browser
 from tests.browsers.page_server import served
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 
-pytestmark = pytest.mark.usefixtures("qapp")
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("qapp")]
 
 TITLE = "Wahl für 选举 ✓"
 

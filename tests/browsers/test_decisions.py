@@ -1,6 +1,7 @@
 """Plays a page with a decision in real browsers."""
 
 import attrs
+import pytest
 from selenium.webdriver import Keys
 
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
@@ -11,6 +12,8 @@ from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtur
 from tests.teaching.classes.decision_slides import slide_of
 from tests.teaching.classes.prepared_slides import prepared
 from tests.ui.teaching.share.pages import write_page
+
+pytestmark = pytest.mark.long
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 

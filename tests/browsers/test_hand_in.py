@@ -22,6 +22,8 @@ from tests.teaching.homework.sample_assignments import FOUR, QUESTION, THREE, as
 from tests.ui.teaching.homework.assignment_steps import do_steps, wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import open_item
 
+pytestmark = pytest.mark.long
+
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 
 SCRIPT = Path(__file__).parents[2] / "assets" / "page" / "hand_in.js"

@@ -19,6 +19,8 @@ from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures
 )
 from tests.ui.teaching.share.pages import session_of, whole, write_page
 
+pytestmark = pytest.mark.long
+
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 
 RUNS = {

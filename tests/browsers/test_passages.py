@@ -14,6 +14,8 @@ from tests.teaching.lessons.sample_lessons import lesson
 from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.share.pages import write_page
 
+pytestmark = pytest.mark.long
+
 HEAD = "---\ntitle: Votes\nservers: 3\n---\n"
 
 VOTE = """

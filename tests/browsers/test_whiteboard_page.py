@@ -1,9 +1,13 @@
 """A shared page with moves."""
 
+import pytest
+
 from raftviz.core.sim.units import ms
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.core.sim.whiteboards import FIGURE_8_D, board, play, sentence
 from tests.ui.teaching.share.pages import whole, write_page
+
+pytestmark = pytest.mark.long
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 

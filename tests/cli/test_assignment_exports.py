@@ -24,6 +24,7 @@ def assignment_with(link: str, folder: Path) -> str:
     return str(path)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("link", LINKS)
 def test_a_handout_has_a_picture_for_each_question(link: str, tmp_path: Path) -> None:
     out = tmp_path / "out.html"

@@ -64,7 +64,7 @@ def start(monkeypatch: pytest.MonkeyPatch):
     return run
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "name", [name for name in COMMANDS if not name.startswith("desktop") or sys.platform == "linux"]
 )
@@ -128,7 +128,7 @@ def work_with_a_bug_in_the_search(*arguments) -> None:
     rule_search._work(*arguments)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("quick_processes")
 @pytest.mark.parametrize(
     "work",
@@ -141,7 +141,7 @@ def test_an_error_of_raftviz_is_no_mistake_of_the_student(tmp_path, monkeypatch,
     assert raftviz("lab", "check", rules).exit_code == INTERNAL_ERROR
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_closed_pipe_ends_a_command_quietly() -> None:
     reader, writer = os.pipe()
     os.close(reader)

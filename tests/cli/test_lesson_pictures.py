@@ -46,6 +46,7 @@ def check(tmp_path):
     return lambda *options: run("check", file, "--pictures", str(tmp_path / "new"), *options)
 
 
+@pytest.mark.long
 def test_a_question_has_a_picture_for_each_answer(check, tmp_path):
     assert check("--step", "2")[0] == 0
     assert {path.name for path in (tmp_path / "new").iterdir()} == {
@@ -55,12 +56,14 @@ def test_a_question_has_a_picture_for_each_answer(check, tmp_path):
     }
 
 
+@pytest.mark.long
 def test_a_task_on_the_whiteboard_rests_at_the_end_of_its_move(check):
     pictures = json.loads(check("--json")[1])[0]["pictures"]
     sentences = {Path(picture["file"]).stem: picture["sentence"] for picture in pictures}
     assert "commit" in sentences["test-01-task-2-done"]
 
 
+@pytest.mark.long
 def test_there_is_a_picture_between_two_tasks(check, tmp_path):
     check("--step", "1")
     assert (tmp_path / "new" / "test-01-task-1-halfway.png").exists()

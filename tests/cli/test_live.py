@@ -76,7 +76,7 @@ def path(tmp_path: Path) -> str:
     return str(tmp_path / "cluster")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cluster_is_used_from_the_command_line(clone: Path, path: str) -> None:
     with running_cluster(clone, path) as process:
         assert run("put", "home town", "a = 1", "--dir", path).exit_code == 0
@@ -107,7 +107,7 @@ def test_a_cluster_is_used_from_the_command_line(clone: Path, path: str) -> None
     assert stopped[0]["commit_index"] is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_server_without_data_is_replaced_while_the_others_work(clone: Path, path: str) -> None:
     quick = with_options(live_settings(3), OPTIONS)
     create_or_open(Path(path), quick).database_path(3).unlink()
@@ -121,7 +121,7 @@ def test_a_server_without_data_is_replaced_while_the_others_work(clone: Path, pa
         assert (replaced["is_voter"], replaced["problem"]) == (True, "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cluster_without_a_majority_names_the_damage_and_its_data_can_be_copied(
     path: str,
 ) -> None:

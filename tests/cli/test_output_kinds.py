@@ -93,7 +93,7 @@ def assert_refused(command: str) -> None:
     assert files() == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("out", ALL)
 @pytest.mark.parametrize("kind", OTHER_KINDS)
 def test_a_file_of_another_kind_is_kept(out: str, kind: str) -> None:
@@ -101,7 +101,7 @@ def test_a_file_of_another_kind_is_kept(out: str, kind: str) -> None:
     assert_refused(ALL[out])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("out", WRITERS)
 def test_only_commands_of_the_same_kind_replace_an_output(out: str) -> None:
     write(out)
@@ -130,7 +130,7 @@ def test_a_folder_is_kept(out: str) -> None:
     assert Path(out).is_dir()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("out", ALL)
 def test_a_full_disk_changes_no_file(out: str, monkeypatch: pytest.MonkeyPatch) -> None:
     def full(_: int) -> None:
@@ -142,7 +142,7 @@ def test_a_full_disk_changes_no_file(out: str, monkeypatch: pytest.MonkeyPatch) 
     assert_refused(ALL[out])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @links
 @pytest.mark.parametrize("out", WRITERS)
 def test_a_symbolic_link_and_the_permissions_of_its_file_are_kept(out: str) -> None:
@@ -170,7 +170,7 @@ def test_a_named_pipe_receives_the_data(out: str) -> None:
     assert Path(out).is_fifo()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("link", [None, os.link, pytest.param(os.symlink, marks=links)])
 @pytest.mark.parametrize(
     ("source", "command"),
@@ -213,7 +213,7 @@ def test_a_search_does_not_start_if_its_result_cannot_be_saved(monkeypatch) -> N
     assert_refused("search --variant no_log_check --jobs 1 --out missing/out.raft")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pipes
 def test_the_standard_output_receives_only_the_data_after_its_earlier_content() -> None:
     write("out.jsonl")

@@ -112,7 +112,7 @@ def result_of(*arguments: str) -> dict:
     return json.loads(raftviz("run", *arguments, "--json").stdout)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("command", COMMANDS)
 @pytest.mark.parametrize("run", RUNS)
 def test_a_command_takes_a_run(command: str, run: str, tmp_path: Path) -> None:

@@ -95,7 +95,7 @@ def test_a_process_that_is_killed_at_any_time_leaves_a_complete_copy(
     assert int(numbers[0]) >= kept
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_process_killed_before_any_file_operation_leaves_only_complete_copies(
     tmp_path: Path,
 ) -> None:

@@ -123,7 +123,7 @@ TEXT = st.text(max_size=200)
 NAME = TEXT.filter(lambda it: not name_fault(it) and '"' not in it)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(title=TEXT, name=NAME, note=TEXT)
 @example(title=f"Élection\N{NO-BREAK SPACE}: {EMOJI}", name=PERSIAN, note="One\n\nThree")
 def test_a_saved_session_keeps_texts_in_any_language(title: str, name: str, note: str) -> None:

@@ -19,7 +19,7 @@ from raftviz.live.folder import create_or_open
 from raftviz.live.replay import LiveWorld, read_beginning
 from raftviz.live.settings import live_settings
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SETTINGS = live_settings(3)
 

@@ -33,7 +33,7 @@ def test_a_deleted_key_has_no_value(key: str, value: str) -> None:
     assert value_in(machine.execute(get_command(key))[1]) is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(
     st.sampled_from(sorted(MACHINES)),
     st.text() | st.from_regex(r"(get|del|append|cas|lock|unlock|register|[+-])( ?\w*){0,4}"),

@@ -45,7 +45,7 @@ def test_a_cluster_elects_a_leader_and_stores_a_value(running: LiveCluster) -> N
         assert running.wait_for_leader() in running.folder.servers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_value_is_still_there_after_all_servers_were_killed(running: LiveCluster) -> None:
     with BlockingClient(running.folder, LIMIT_S) as client:
         client.put("river", "Spree")
@@ -80,7 +80,7 @@ def test_a_paused_server_does_not_respond_until_it_is_resumed(running: LiveClust
     assert ask(running.folder, 1, "status", timeout_s=LIMIT_S)["id"] == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_paused_server_ends_if_the_program_that_started_it_is_killed(
     clone: Path, tmp_path: Path
 ) -> None:
@@ -116,7 +116,7 @@ def test_the_reason_why_a_server_stops_keeps_all_letters(
         cluster.wait_for_leader(LIMIT_S)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_acknowledged_write_is_lost_when_the_leader_is_killed(tmp_path: Path) -> None:
     async def kill_leader_under_load(cluster: LiveCluster) -> None:
         load = Load(cluster.folder, seed=0)

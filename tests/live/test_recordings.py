@@ -63,7 +63,7 @@ def elections_in(history: History) -> list[int]:
     return [at for at, record in enumerate(history.root.records()) if wins(record)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("part", ["whole", "end"])
 def test_the_recording_passes_all_checks_and_explains_each_election(
     part: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -32,7 +32,7 @@ OPTIONS = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("clocks_us", [{}, {1: -3_000_000, 3: 500_000}], ids=["equal", "different"])
 @pytest.mark.parametrize("options", OPTIONS.values(), ids=OPTIONS)
 def test_the_history_leads_to_the_states_of_the_servers_after_crashes_at_any_point(
@@ -91,7 +91,7 @@ def test_one_event_can_answer_more_clients_than_a_record_has_messages(
     assert [client.answered for client in world.clients.values()] == [1] * 9
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("clocks_us", [{}, {1: -3_000_000, 3: 500_000}], ids=["equal", "different"])
 def test_a_recording_of_a_real_cluster_can_be_read(
     clocks_us: dict[int, int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch

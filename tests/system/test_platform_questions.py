@@ -35,7 +35,7 @@ def questions_in(source: str | bytes) -> Iterator[tuple[int, str]]:
             yield node.lineno, ast.unparse(node)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_the_package_platforms_asks_for_the_system(clone: Path) -> None:
     package = clone / "raftviz"
     found = [

@@ -72,7 +72,7 @@ def test_new_processes_import_no_modules_from_the_current_folder(
     assert run(tmp_path, POOL) == "2\n"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lesson_can_lie_beside_files_with_the_names_of_modules(
     run: Callable[[Path, str], str], tmp_path: Path
 ) -> None:

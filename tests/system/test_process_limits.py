@@ -47,7 +47,7 @@ def test_a_process_runs_without_the_limit_if_the_system_refuses_it(
     limit_memory(1 << 30)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @RESOURCE_LIMITS
 def test_pictures_are_painted_if_the_user_has_already_set_a_lower_limit() -> None:
     # A process cannot raise this limit, so the system refuses the limit of raftviz.

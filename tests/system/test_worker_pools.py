@@ -87,7 +87,7 @@ def test_all_tasks_are_completed_after_a_worker_process_was_killed(tmp_path: Pat
     assert done == parts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_two_workers_give_the_same_result_as_one() -> None:
     alone = search_for("commit_min_log_len")
     assert alone.seed >= 16, (

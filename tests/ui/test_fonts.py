@@ -38,7 +38,7 @@ def test_code_grows_with_the_font_of_the_system(qapp: QApplication) -> None:
     assert after == pytest.approx(1.5 * before)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("no_fonts")
 def test_without_fonts_a_command_fails_and_saves_no_picture(tmp_path: Path) -> None:
     out = tmp_path / "window.png"

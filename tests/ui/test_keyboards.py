@@ -95,6 +95,7 @@ def test_on_macos_a_slider_with_the_focus_keeps_the_arrows(user: Person) -> None
     assert (steps.count(), user.session.time_us < before) == (0, True)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("macos", "one_screen")
 def test_on_macos_the_keys_of_the_guide_give_a_talk(person: Person) -> None:
     show, presenter = begin(person), person.window.presenter

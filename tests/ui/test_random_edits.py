@@ -209,7 +209,7 @@ class RandomWindowActions(RuleBasedStateMachine):
         assert not [d for d in self.person.window.findChildren(QDialog) if d.isVisible()]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_all_views_agree_after_random_edits(shared_window: SharedWindow) -> None:
     person = shared_window.open(Session.of_settings(Settings()))
     person.window.resize(900, 700)

@@ -40,6 +40,7 @@ def test_each_pixel_is_painted_while_a_leader_is_replaced(shared_window: SharedW
         assert unpainted_pixels(person.window, ratio) == 0, key
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("factor", ["1.25", "1.5"])
 def test_journeys_pass_with_a_scale_factor(factor: str, tmp_path: Path) -> None:
     """Qt reads the factor only when it starts, so the journeys need another process."""

@@ -96,7 +96,7 @@ def test_an_unknown_layout_is_rejected() -> None:
     assert "'explore', 'lesson', 'presenter'" in result.output
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_screenshot_shows_the_page_of_a_slide(qtbot: QtBot, tmp_path: Path) -> None:
     write_deck(tmp_path / "a.pdf")
     plan, out = tmp_path / "a.plan.md", str(tmp_path / "x.png")

@@ -141,7 +141,7 @@ def test_without_a_file_the_window_opens_a_new_cluster(
     started(None, see)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("scale", [1.0, 1.5])
 def test_the_workbench_is_the_same_behind_the_home_page_and_without_it(
     started: Callable[[str | None, See], None], scale: float

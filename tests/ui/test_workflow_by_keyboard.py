@@ -21,7 +21,7 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(Session.of_settings(Settings(servers=3, seed=4)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_two_branches_are_compared_named_saved_and_opened_again(
     shared_window: SharedWindow, person: Person, tmp_path: Path
 ) -> None:

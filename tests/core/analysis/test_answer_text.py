@@ -94,7 +94,7 @@ def elected_and_writing(world, moves):
 CASES = [*SEVERAL_ELECTIONS, STALE_LEADER, WRITING_LEADER, *range(30)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("case", CASES)
 def test_the_named_steps_alone_lose_or_commit_the_entry(case):
     session = session_of(case)
@@ -108,7 +108,7 @@ def test_the_named_steps_alone_lose_or_commit_the_entry(case):
         assert not holders if is_loss else any(own.commit_index >= fate.index for own in holders)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("case", CASES)
 def test_show_me_has_the_named_elections_and_new_entries(case):
     session = session_of(case)

@@ -146,18 +146,18 @@ def test_a_position_is_saved_and_opens_again(text):
     assert trace_hash(reopened(session).history) == trace_hash(session.history)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_logs_can_occur_exactly_if_real_moves_reach_them():
     assert not brute_force.wrong_origins(3, last_term=3, longest=2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(12))
 def test_real_moves_refute_no_fate(seed):
     assert not brute_force.refuted_answers(brute_force.wandered(seed, 3, 10), more_terms=2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(12))
 def test_each_example_of_a_random_position_plays(seed):
     typed = position_session(brute_force.random_position(seed, 3 + seed % 5, 5))

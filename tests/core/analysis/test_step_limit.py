@@ -33,7 +33,7 @@ def _smaller_limit(monkeypatch):
     monkeypatch.setattr(step_limit, "MOST_STEPS", STEPS)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", HARD_POSITIONS)
 def test_the_limit_of_steps_bounds_the_calls(name):
     calls = 0
@@ -51,7 +51,7 @@ def test_the_limit_of_steps_bounds_the_calls(name):
         sys.setprofile(before)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", HARD_POSITIONS)
 def test_the_limit_of_steps_bounds_the_memory(name):
     tracemalloc.start()

@@ -85,7 +85,7 @@ def test_the_same_action_in_both_branches_is_not_a_difference() -> None:
     assert not len(compare_worlds(world, other))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_clusters_with_different_seeds_diverge_at_the_first_event() -> None:
     worlds = [a_world(seed=seed) for seed in (4, 5)]
     for world in worlds:
@@ -253,7 +253,7 @@ def test_comparing_during_the_simulation_gives_the_same_differences_as_comparing
     assert len(comparison) > 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_long_comparison_can_be_split_into_short_steps() -> None:
     world = busy_world(every_ms=10)
     other, _ = compare_with_actions(world, "crash leader", later_ms=20_000)

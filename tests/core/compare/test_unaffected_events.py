@@ -116,7 +116,7 @@ def test_events_without_a_reported_difference_have_equal_fields(act: str, world:
     assert same > 10
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("act", ACTS)
 def test_the_action_is_the_first_cause_of_each_difference(act: str, world: World) -> None:
     _, comparison = compare_with_actions(world, ACTS[act], later_ms=400)

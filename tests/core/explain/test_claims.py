@@ -33,7 +33,7 @@ def played(changes, text, is_secret):
     return session
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @named_and_secret
 @pytest.mark.parametrize("story", STORIES)
 def test_the_claims_in_a_stored_story_are_true(story, is_secret):

@@ -290,7 +290,7 @@ def checked_arguments(session, count):
             yield "safe"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_argument_in_random_positions_agrees_with_the_rules_and_the_solver():
     kinds = Counter()
     for seed in range(60):
@@ -300,7 +300,7 @@ def test_each_argument_in_random_positions_agrees_with_the_rules_and_the_solver(
     assert min(kinds[kind] for kind in ("imagined", "§5.2", "§5.4.1", "safe")) >= 10, kinds
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_server_that_too_many_logs_refuse_gets_an_argument():
     found = 0
     for seed in range(0, 60, 2):

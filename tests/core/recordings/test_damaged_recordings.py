@@ -180,7 +180,7 @@ def read_or_reject(data: bytes) -> None:
     assert refused.message.isprintable()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_undamaged_recordings_can_be_shown_in_all_views() -> None:
     for data in RECORDINGS.values():
         show_in_all_views(read_bytes(data))
@@ -201,7 +201,7 @@ def test_recordings_with_changed_bytes_are_read_or_rejected(name: str, draw: st.
     read_or_reject(bytes(changed))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(NAMES, st.data())
 def test_recordings_with_missing_repeated_or_swapped_lines_are_read_or_rejected(
     name: str, draw: st.DataObject

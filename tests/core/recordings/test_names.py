@@ -86,7 +86,7 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
         yield repr(shown)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_two_runs_that_are_described_in_turns_keep_their_names():
     runs = [descriptions(read_bytes(recording(word))) for word in ("north", "south")]
 

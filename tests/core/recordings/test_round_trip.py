@@ -47,7 +47,7 @@ def assert_round_trip(history: History) -> None:
 # Whole runs
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", shipped_scenarios())
 def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str) -> None:
     scenario = read_scenario(name)
@@ -67,7 +67,7 @@ def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str)
     assert (found.title, found.violations) == (scenario.title, violations)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(runs(4, 200)))
 def test_a_run_with_random_actions_is_the_same_after_writing_and_reading(seed: int) -> None:
     history = new_history(random_settings(seed))
@@ -105,7 +105,7 @@ VARIANTS = {
 """Variants that together violate nearly every property, and the first seed to try. These runs are short."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_violations_are_the_same_after_writing_and_reading(variant: str) -> None:
     broken = next(run for run in _runs(variant) if run.violations)

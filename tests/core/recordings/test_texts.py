@@ -27,7 +27,7 @@ WORD = st.text(min_size=1).filter(lambda it: it.split() == [it] and "=" not in i
 TYPED = st.text(max_size=100).filter(lambda it: '"' not in it)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(
     title=TEXT,
     note=TEXT,

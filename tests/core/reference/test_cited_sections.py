@@ -88,7 +88,7 @@ def wrong_citations(text: str) -> Iterator[str]:
             yield f"Figure {number}"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_cited_section_and_figure_exists() -> None:
     wrong = {
         str(path.relative_to(CLONE)): found

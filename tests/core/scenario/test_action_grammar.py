@@ -96,7 +96,7 @@ def test_actions_can_select_each_type_of_message() -> None:
     assert {*MESSAGE_TYPES} < {*MESSAGE_KINDS}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)
 def test_parsing_the_text_of_an_action_returns_the_same_action(kind: type[Action]) -> None:
     @given(actions(kind))
@@ -197,7 +197,7 @@ def test_actions_have_the_expected_texts(act: Action, text: str) -> None:
     assert act_to_text(act) == text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)
 def test_all_servers_in_an_action_can_be_replaced(kind: type[Action]) -> None:
     @given(actions(kind))

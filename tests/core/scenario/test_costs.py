@@ -50,7 +50,7 @@ def steps_of_conditions(monkeypatch: pytest.MonkeyPatch, requests: int, conditio
     return counter.steps
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("condition", WAITING)
 def test_twice_as_many_waiting_statements_take_about_twice_as_long(
     monkeypatch: pytest.MonkeyPatch, condition: str

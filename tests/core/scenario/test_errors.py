@@ -234,7 +234,7 @@ def _is_read_or_refused(text: str) -> None:
     assert error is None or (error.message and error.line >= 1 and error.column >= 0)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_scenario_of_the_maximum_size_can_be_parsed() -> None:
     line = f"partition S1 S2 | S3 S4 S5 # {'and so on ' * 20}\n"
     text = f"{HEAD}cluster 5\n{line * ((MAX_SIZE - 100) // len(line))}"

@@ -40,7 +40,7 @@ def lines_per_event(requests: int, request: str) -> float:
     return count / len(history.root)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("request_line", ["request k{}=1", "request k{}=1 to S1"])
 def test_more_requests_need_no_more_work_for_each_event(request_line: str) -> None:
     few, many = (lines_per_event(requests, request_line) for requests in (100, 600))

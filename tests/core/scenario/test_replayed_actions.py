@@ -22,7 +22,7 @@ from tests.core.sim.worlds import a_world, do, flights, led_by, replay_actions
 from tests.tools.search.random_run import run_random
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(st.integers(0, 10_000))
 def test_replaying_the_actions_of_a_history_gives_the_same_history(seed: int) -> None:
     first = run_random(seed, 60).history

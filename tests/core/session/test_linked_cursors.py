@@ -369,5 +369,5 @@ class RandomComparison(RuleBasedStateMachine):
             assert not unexpected_violations(cursor.checker)
 
 
-TestRandomComparison = pytest.mark.slow(RandomComparison.TestCase)
+TestRandomComparison = pytest.mark.long(RandomComparison.TestCase)
 TestRandomComparison.settings = settings(max_examples=runs(8, 1_000), stateful_step_count=20)

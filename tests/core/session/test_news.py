@@ -39,7 +39,7 @@ def stops(session):
     return moments
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("before", ["", "request x=1 to S1"])
 def test_an_uncontested_election_takes_at_most_eight_steps(before):
     uncontested = []

@@ -56,7 +56,7 @@ def _here() -> dict[str, str]:
     return hashes()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("python", "hash_seed"),
     [

@@ -66,7 +66,7 @@ def server_events(seed, variants):
     return (moment for moment in moments(history) if isinstance(moment.last.after, Host))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("variants", RULE_SETS, ids=str)
 def test_a_server_acts_only_when_its_count_is_reached(variants):
     seen = Counter()
@@ -82,7 +82,7 @@ def test_a_server_acts_only_when_its_count_is_reached(variants):
     assert all(seen[kind] for kind in (*DECIDED_BY.values(), "joint"))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("variants", RULE_SETS, ids=str)
 def test_a_server_waits_only_while_its_count_is_not_reached(variants):
     for seed in range(runs(6, 100)):

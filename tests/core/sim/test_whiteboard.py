@@ -105,7 +105,7 @@ def test_a_disk_that_needs_no_time_cannot_hold_a_write():
     assert "no write can be held" in session.moment.last.event.note
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("ending", ["raft", "jsonl", "html"])
 def test_a_saved_whiteboard_has_the_same_events(tmp_path, ending):
     simulation = raftviz.Simulation(servers=5)
@@ -199,7 +199,7 @@ def test_the_futures_of_a_whiteboard_let_the_clock_run():
     assert "S1" in str(simulation.futures(runs=20)["leaders"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(14))
 def test_random_moves_violate_nothing_open_again_and_leave_a_working_cluster(seed):
     assert not [*faults_of(random_session(seed))]

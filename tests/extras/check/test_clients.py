@@ -35,7 +35,7 @@ def test_a_correct_program_serves_the_clients_of_an_old_leader():
     assert next(result for result in results if result is not Result.NOT_REACHED) is Result.PASSED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("bug", "case", "severity"),
     [

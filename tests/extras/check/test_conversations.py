@@ -56,7 +56,7 @@ def test_a_real_cluster_can_produce_the_conversation(seed):
     assert_real(run.outcome.transcript, states)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_correct_program_fails_a_conversation():
     seeds = count()
     for name, setting in correct_settings().items():

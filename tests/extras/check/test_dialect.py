@@ -112,7 +112,7 @@ DIALECTS = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", DIALECTS)
 def test_correct_program_is_clean_in_any_words(name):
     report = check_program(DIALECTS[name])
@@ -120,7 +120,7 @@ def test_correct_program_is_clean_in_any_words(name):
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", DIALECTS)
 def test_learned_mapping_changes_nothing_when_it_is_stated(name):
     text = mapping_text(learn(DIALECTS[name]))
@@ -138,7 +138,7 @@ def essentials(dialect):
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_bug_changes_the_mapping():
     expected = essentials(learn(PLAIN))
     for situation in all_situations():
@@ -207,7 +207,7 @@ BUGGY = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", BUGGY)
 def test_wrong_values_keep_their_meaning(name):
     assert essentials(learn(BUGGY[name])) == essentials(learn(PLAIN))

@@ -93,7 +93,7 @@ def test_a_lab_runs_without_downloads_and_its_folder_stays_unchanged(tmp_path, m
     assert contents(tmp_path) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_compile_error_has_the_line_of_the_student(tmp_path):
     require_go()
     raft = copy_lab(tmp_path) / "raft.go"
@@ -106,7 +106,7 @@ def test_a_compile_error_has_the_line_of_the_student(tmp_path):
     assert "raftviz-" not in line
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("prefix", ["", "../"])
 def test_a_lab_without_a_module_and_without_labgob_runs_unchanged(tmp_path, prefix):
     require_go()
@@ -123,7 +123,7 @@ def test_a_lab_without_a_module_and_without_labgob_runs_unchanged(tmp_path, pref
     assert contents(tmp_path) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("package", ["sync", "time"])
 def test_a_replacement_has_all_names_in_the_lists_of_go(package):
     require_go()
@@ -138,7 +138,7 @@ def test_a_replacement_has_all_names_in_the_lists_of_go(package):
     assert methods <= set(re.findall(r"(?m)^func \(\w+ \*(\w+)\) (\w+)", own))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_that_shares_a_mutex_with_another_package_keeps_virtual_time(tmp_path):
     require_go()
     package = copy_lab(tmp_path)
@@ -154,7 +154,7 @@ def test_a_lab_that_shares_a_mutex_with_another_package_keeps_virtual_time(tmp_p
         assert Ability.EXACT_TIME in program.abilities
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("path", "requirement", "advice"),
     [
@@ -172,21 +172,21 @@ def test_a_missing_import_is_named_with_the_way_to_get_it(tmp_path, path, requir
     assert (error.trouble, path in str(error), advice in str(error)) == (Trouble.BUILD, True, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_for_a_later_go_names_this_version(tmp_path):
     require_go()
     edit(copy_lab(tmp_path).parent / "go.mod", "go 1.15", "go 1.999")
     assert "1.999" in str(error_of(tmp_path))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_changed_network_is_not_called_a_compile_error(tmp_path):
     require_go()
     edit(copy_lab(tmp_path).parent / "labrpc" / "labrpc.go", "endname", "name")
     assert "labrpc" in str(error_of(tmp_path))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_that_stops_virtual_time_runs_in_real_time(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "global-channel")

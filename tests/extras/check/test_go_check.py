@@ -53,7 +53,7 @@ def dialect_and_pace(program):
     return dialect, check.pace_of(program, dialect)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_correct_lab_has_no_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "no-op")
@@ -62,7 +62,7 @@ def test_a_correct_lab_has_no_finding(monkeypatch):
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "commit-old-terms")
@@ -73,7 +73,7 @@ def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("bug", "name"),
     [
@@ -91,7 +91,7 @@ def test_a_rare_bug_fails_its_situation(program, dialect_and_pace, monkeypatch, 
     assert run_situation(situation, program, *dialect_and_pace).result is Result.FAILED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("bug", "rule"), RULES_OF_BUGS.items())
 def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypatch, bug, rule):
     monkeypatch.setenv(SWITCH, bug)
@@ -102,7 +102,7 @@ def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypa
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_panic_before_the_situations_is_no_finding_and_names_its_line(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "panic")
     report = check.check_program(program)
@@ -111,7 +111,7 @@ def test_a_panic_before_the_situations_is_no_finding_and_names_its_line(program,
     assert (problem.trouble, place_of("panic") in problem.sentence) == (Trouble.CRASH, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_deadlock_is_a_finding_that_names_its_line(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "deadlock")
     report = check.check_program(program)
@@ -119,7 +119,7 @@ def test_a_deadlock_is_a_finding_that_names_its_line(program, monkeypatch):
     assert report.problems == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("switch", ["unfinished", "only-elections"])
 def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
     monkeypatch.setenv(SWITCH, switch)
@@ -128,13 +128,13 @@ def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
     assert [problem.trouble for problem in report.problems] == [Trouble.UNFINISHED]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_that_sleeps_until_its_deadline_starts_elections(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "sleep-until-deadline")
     assert learn(program).election_timeouts_s
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("habit", ["one-way-votes", "packed-entries"])
 def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monkeypatch, habit):
     monkeypatch.setenv(SWITCH, habit)
@@ -144,7 +144,7 @@ def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monke
         assert outcome.result is Result.PASSED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "encoded-commands")
     report = check.check_program(program)
@@ -152,7 +152,7 @@ def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_copies_show_a_fault_of_a_lab_that_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "apply-twice")
     monkeypatch.setattr(all_cases, "snapshot_cases", lambda _: [])  # This saves time.

@@ -58,7 +58,7 @@ def error_of(group):
     return raised.value
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lab_has_exact_time_and_restarts(program):
     assert program.abilities == {
         Ability.RESTART,
@@ -161,7 +161,7 @@ def test_the_version_of_the_module_decides_what_loop_variables_mean(group_with):
     assert group.last_lines() == ["shared: true"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("switch", "trouble", "words"),
     [
@@ -179,7 +179,7 @@ def test_a_trouble_names_its_line(group_with, switch, trouble, words):
     assert words in str(error)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("switch", "trouble", "words"),
     [
@@ -215,7 +215,7 @@ def test_a_value_of_the_wrong_type_is_not_understood(group_with):
     assert raised.value.trouble is Trouble.NOT_UNDERSTOOD
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_name_of_a_task_decides_the_random_timeouts(program):
     def first_timeout_s(name):
         with closing(seeded(program, name).open(3)) as group:

@@ -68,7 +68,7 @@ def run_case():
         yield lambda name: cases[name].run(program, dialect, None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("bug", "case"),
     [
@@ -86,7 +86,7 @@ def test_a_wrong_call_fails_its_case(run_case, monkeypatch, bug, case):
     assert run_case(case).result is Result.FAILED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("bug", ["skip-slow-reader", "apply-twice", "apply-in-goroutines"])
 def test_a_wrong_entry_violates_safety(run_case, monkeypatch, bug):
     monkeypatch.setenv(SWITCH, bug)
@@ -94,7 +94,7 @@ def test_a_wrong_entry_violates_safety(run_case, monkeypatch, bug):
     assert (outcome.rule, outcome.severity) == ("apply", Severity.SAFETY)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_repeated_deadlock_names_the_mutex_and_the_lines(run_case, monkeypatch):
     monkeypatch.setenv(SWITCH, "apply-with-mutex")
     _, error = (run_case("calls-from-reader").error for _ in range(2))
@@ -103,7 +103,7 @@ def test_a_repeated_deadlock_names_the_mutex_and_the_lines(run_case, monkeypatch
         assert words in str(error)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_waiting_for_a_slow_reader_with_the_mutex_is_no_deadlock(run_case, monkeypatch):
     monkeypatch.setenv(SWITCH, "apply-with-mutex")
     assert run_case("slow-reader").result is Result.PASSED

@@ -79,6 +79,7 @@ def run(lab, monkeypatch):
     return run_case
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("switch", BUGS)
 def test_a_bug_is_named_with_its_rule(run, switch):
     id_, rule, severity = BUGS[switch]
@@ -88,23 +89,27 @@ def test_a_bug_is_named_with_its_rule(run, switch):
     assert case.remark or severity is not NOTE
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("switch", "id_"), CRASHES.items())
 def test_an_index_inside_the_snapshot_crashes_in_its_situation(run, switch, id_):
     _, outcome = run(switch, id_)
     assert (outcome.error.trouble, outcome.has_begun) == (Trouble.CRASH, True)
 
 
+@pytest.mark.long
 def test_a_lock_during_the_send_on_apply_ch_blocks_the_readers_snapshot(run):
     _, outcome = run("apply-with-mutex", "snapshot-from-reader")
     assert (outcome.error.trouble, outcome.error.is_diagnosed) == (Trouble.HANG, True)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("switch", ["no-snapshots", "nothing-saved"])
 def test_a_lab_without_snapshots_has_not_begun_them(run, switch):
     _, outcome = run(switch, "catch-up")
     assert outcome.error.trouble is Trouble.UNFINISHED
 
 
+@pytest.mark.long
 def test_each_situation_has_a_rule_of_the_rule_book(lab):
     assert {case.rule for case in snapshot_cases(lab[0])} <= RULES.keys()
 

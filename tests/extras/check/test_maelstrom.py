@@ -201,7 +201,7 @@ def test_a_crash_names_the_error_in_other_languages(lines, cause):
     assert cause in troubles.exit_sentence(2, lines, is_ready=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("misbehavior", "trouble"),
     [("flood", Trouble.FLOOD), ("long-line", Trouble.FLOOD), ("service", Trouble.NOT_UNDERSTOOD)],

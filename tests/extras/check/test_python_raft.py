@@ -38,7 +38,7 @@ def runs_of(situation, dialect, *switches):
         return run_until_sure(situation_named(situation), program, dialect, PATIENT)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("bug", "situation"), [("vote-twice", "vote-twice"), ("accept-old-leader", "old-leader")]
 )

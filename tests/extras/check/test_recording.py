@@ -44,7 +44,7 @@ def states_of_s3(name):
     return [record.after for record in opened(finding_in(name))[0] if record.part == 3]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", [situation.id for situation in SITUATIONS])
 def test_each_finding_has_a_short_recording_that_ends_with_its_sentence(name):
     finding = finding_in(name)
@@ -53,7 +53,7 @@ def test_each_finding_has_a_short_recording_that_ends_with_its_sentence(name):
     assert [because.sentence for because in records[-1].because] == [finding.sentence]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("number", range(len(SITUATIONS)), ids=lambda at: SITUATIONS[at].id)
 def test_a_correct_program_violates_no_property(number):
     """The situations take turns with the programs, unless the run of the tests is long."""

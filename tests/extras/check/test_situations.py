@@ -63,7 +63,7 @@ def run_with_states(situation, no_op):
     return run_situation(situation, attrs.evolve(program, step=watched_step), dialect, pace), states
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each(SITUATIONS)
 def test_a_real_cluster_can_produce_the_situation_and_pass_it(situation):
     for no_op in (False, True):
@@ -81,7 +81,7 @@ def test_a_transcript_without_one_of_its_first_events_is_not_real(kind):
         assert_real(attrs.evolve(outcome.transcript, events=tuple(events)), states)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each(SITUATIONS)
 def test_no_correct_program_fails_the_situation(situation):
     for name, (program, dialect, pace) in correct_settings().items():
@@ -95,7 +95,7 @@ def test_no_correct_program_fails_the_situation(situation):
             assert len(failures) <= name.startswith("stalling"), name
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each(SITUATIONS)
 def test_a_wrong_program_fails_the_situation(situation):
     outcome = run_situation(situation, *setting_of(wrong_program(situation)))
@@ -115,7 +115,7 @@ _FURTHER_RULES = {"stale_response_accepted": {"refuse-old-candidate"}}
 """This variant also accepts vote requests of a stale term."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each(_WITH_VARIANT[:: runs(3, 1)])
 def test_the_report_about_a_variant_names_only_related_rules(situation):
     named = {finding.rule for finding in report_of(wrong_program(situation)).findings}
@@ -129,7 +129,7 @@ def test_the_report_about_a_variant_names_only_related_rules(situation):
     assert named <= related | _FURTHER_RULES.get(situation.variant, set())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each(_WITH_MUTANT[:: runs(8, 1)])
 def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(situation):
     findings = report_of(wrong_program(situation)).findings
@@ -137,7 +137,7 @@ def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(si
     assert {finding.rule for finding in findings} <= {cause.rule for cause in causes_of(situation)}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each([situation for situation in SITUATIONS if is_possible(situation, REAL_TIME)])
 def test_a_run_with_timeouts_of_up_to_4_s_takes_at_most_25_s(situation):
     _, dialect, pace = setting_of(REAL_TIME)

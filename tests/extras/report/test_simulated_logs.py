@@ -16,7 +16,7 @@ def all_trials():
     return [trial for seed in range(6) for trial in trials(seed)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_statement_is_false(all_trials):
     assert {trial.name: trial.falsehoods for trial in all_trials if trial.falsehoods} == {}
 
@@ -36,7 +36,7 @@ def test_the_report_finds_most_of_the_truth(all_trials, is_clean, what, least):
     assert counts[f"{what} found"] >= least * counts[what] > 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "name",
     [

@@ -129,7 +129,7 @@ def test_the_oracle_refutes_a_wrong_sentence(fault, sentence):
     assert refutation(what_if(BOARD, fault).moment, sentence)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("plan", PLANS)
 def test_the_clock_confirms_the_end_on_live_slides(plan):

@@ -163,7 +163,7 @@ def test_with_the_clock_the_client_of_a_story_does_not_retry_by_itself() -> None
     check_requests(end_of("timeout S1\nrun 60ms"))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("plan", ["class-of-45-minutes", "second-class"])
 def test_on_live_slides_a_story_adds_only_what_its_title_names(plan: str) -> None:

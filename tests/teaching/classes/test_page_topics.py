@@ -17,7 +17,7 @@ def posed(recipe) -> DecisionQuestion:
     return DecisionQuestion(1, "", "id", (), "", message=None).posed(decision, 5)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_the_topics_of_a_reason_are_those_that_a_reader_finds(recipe) -> None:
     question = posed(recipe)

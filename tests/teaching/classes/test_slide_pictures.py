@@ -192,7 +192,7 @@ class TestPages:
         shown("a.pdf", tmp_path)
         assert "a.pdf" not in [Path(file.path).name for file in psutil.Process().open_files()]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_pdfium_is_imported_on_first_use(self) -> None:
         program = (
             "import sys, raftviz.cli.run_source, raftviz.ui.teaching.classes.slide_list, "

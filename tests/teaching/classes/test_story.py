@@ -156,7 +156,7 @@ def test_the_last_text_of_a_lesson_has_the_picture_after_its_move(story):
     assert closing.count == story.steps[-1].stop.cursor.count
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(runs(8, 60)))
 def test_slides_and_lesson_repeat_a_random_story_with_its_questions(seed):
     story, rng, refusals = Story((random_story(seed)[1],)), random.Random(seed), set()

@@ -362,7 +362,7 @@ def test_a_second_lesson_gets_its_own_file(tmp_path):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("moves", "index"), [(FIGURE_8, PART_C), (WITH_CLOCK, 17)], ids=["moves", "clock"]
 )
@@ -376,7 +376,7 @@ def test_the_question_gives_points_in_homework(tmp_path, moves, index, skill, po
     assert grade(file, text=text).rows[0].total == points
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(runs(20, 100)))
 def test_a_random_story_replays_as_a_slide_and_as_a_lesson(seed, tmp_path):
     session, draft = random_story(seed)

@@ -80,7 +80,7 @@ def test_the_page_of_a_slide_shows_the_typed_question():
         assert (page.question, *answers) == texts_of(question)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lesson_keeps_the_typed_texts():
     story = story_of(played("whiteboard on; crash S1; crash S2", "3"))
     for rng in map(random.Random, range(40)):

@@ -108,7 +108,7 @@ def test_every_rule_has_a_topic_and_a_sentence_for_the_key() -> None:
     assert {*RULES} == {*CASES.values()}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
 @pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK, source_of_edition(2)])
 def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str, source) -> None:
@@ -133,7 +133,7 @@ def new_parts(topic: str, seed: int) -> tuple[ExamPart, ...]:
     return draw_exam(ExamChoices((topic,), 1, 1, seed)).questions[0].parts[0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", ["one-vote", "consistency", "conflicts", "saving", "members"])
 def test_the_parts_of_a_new_question_have_three_different_reasons(topic: str) -> None:
     for seed in range(6):
@@ -184,7 +184,7 @@ def test_the_sheet_determines_the_key_of_each_recipe_beyond_figure_2(topic: str)
         assert part.answer == solve(part.given), part
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", ["clients", "reads", "snapshots", "members"])
 def test_two_plausible_wrong_rules_lose_points_in_each_question(topic: str) -> None:
     traps = [rule for rule in WRONG_RULES[topic] if rule.id in TOPICS[topic].form.traps]
@@ -262,7 +262,7 @@ def puzzles() -> tuple[ExamQuestion, ...]:
     return draw_exam(ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1)).questions
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_group_has_other_answers_to_its_puzzles(puzzles) -> None:
     """The same three answers “yes” or “no” have only three orders."""
     for question in puzzles:
@@ -270,7 +270,7 @@ def test_each_group_has_other_answers_to_its_puzzles(puzzles) -> None:
         assert len({tuple(part.answer for part in parts) for parts in groups}) == len(groups)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_with_a_seed_all_six_groups_have_other_answers_to_their_puzzles() -> None:
     choices = ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1, source=ON_CLOCK)
     for question in draw_exam(choices).questions:
@@ -297,7 +297,7 @@ def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: st
     assert {"currentTerm" in part.reason for part in refusals} == {False}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
 @pytest.mark.parametrize("source", [CURRENT_SOURCE, ON_CLOCK])
 def test_the_task_explains_the_field_that_figure_2_lacks(topic: str, source) -> None:

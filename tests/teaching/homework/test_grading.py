@@ -131,7 +131,7 @@ def test_wrong_answers_are_counted_with_their_misconceptions(tmp_path):
     assert any(answer.misconception for summary in questions for answer in summary.wrong_answers)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_workers_give_the_same_gradebook_and_report_their_progress(tmp_path):
     for number in range(3):
         hand_in(tmp_path, submission(str(number), evidence=work(number % 2)))
@@ -152,7 +152,7 @@ def test_files_are_read_only_as_far_as_the_grading_has_come(tmp_path, monkeypatc
     assert (isinstance(first, Gradebook), len(names)) == (False, 1)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_after_canceling_the_workers_end(tmp_path):
     for number in range(8):
         hand_in(tmp_path, submission(str(number)))

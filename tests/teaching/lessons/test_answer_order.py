@@ -21,7 +21,7 @@ def test_a_student_sees_the_same_order_on_every_computer() -> None:
     assert question().order() == [1, 2, 0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_answer_is_equally_often_the_first_answer() -> None:
     firsts = Counter(question(f"Question {n}?").order("Ada")[0] for n in range(300))
     students = Counter(question().order(f"Student {n}")[0] for n in range(300))

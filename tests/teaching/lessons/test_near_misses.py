@@ -30,6 +30,7 @@ def played(lesson: int, step: int, moves: list[str | int]) -> LessonRun:
     return run
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("lesson", "step", "moves"),
     [

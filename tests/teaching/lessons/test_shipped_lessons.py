@@ -58,7 +58,7 @@ def _lessons(*, challenges: bool) -> list[LessonFile]:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
 def test_the_included_lessons_have_a_normal_length_and_at_least_two_tasks(
     found: LessonFile,
@@ -86,7 +86,7 @@ def test_a_solution_completes_a_step_only_after_its_events_were_shown(found: Les
         run.next()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
 def test_no_task_is_already_completed_when_it_appears(found: LessonFile) -> None:
     # The result of a question cannot be a task, because this task would be completed immediately.
@@ -101,7 +101,7 @@ def test_no_task_is_already_completed_when_it_appears(found: LessonFile) -> None
         run.next()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
 def test_hints_and_undo_finish_each_task_after_random_moves(found: LessonFile) -> None:
     assert found.lesson is not None
@@ -111,7 +111,7 @@ def test_hints_and_undo_finish_each_task_after_random_moves(found: LessonFile) -
         follow_advice(run, block)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("found", _lessons(challenges=False)[: runs(12, None)], ids=_name)
 @pytest.mark.parametrize("seed", range(runs(1, 10)))
 def test_random_actions_with_the_clock_leave_a_way_or_a_note(found: LessonFile, seed: int) -> None:
@@ -151,7 +151,7 @@ def test_a_solution_reveals_the_answer_when_the_server_is_in_the_correct_term() 
     assert all(value == term for value, term in revealed)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_step_of_the_first_lesson_shows_terms_or_needed_copies() -> None:
     run = LessonRun(SHIPPED[0].lesson)
     for step in run.lesson.steps:

@@ -38,7 +38,7 @@ def test_no_bug_returns_before_all_others_had_their_turn() -> None:
     assert all(len(candidates) == 1 for candidates in bugs)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("weeks", range(CYCLE))
 def test_the_checker_accepts_each_bug(weeks: int) -> None:
     source = weekly_bug_source(MONDAY + timedelta(weeks=weeks))

@@ -76,7 +76,7 @@ def test_with_fresh_timers_three_servers_win_about_equally_often():
     assert summary.leaders[2].share.interval_words in later[0].text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_the_committed_entry_survives_in_all_futures():
     text, committed, uncommitted = futures_in("which-entries-survive")
     assert committed.fates[Fate.COMMITTED].share.count == 100
@@ -85,7 +85,7 @@ def test_only_the_committed_entry_survives_in_all_futures():
     assert (len(survivors), sum(survivor.leader == 2 for survivor in survivors)) == (38, 36)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_thousand_futures_have_the_count_and_the_interval_of_the_text():
     text, summary = futures_in("how-exact-is-36-of-100")
     assert summary.leaders[2].share.words in text

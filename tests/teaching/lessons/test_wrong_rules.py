@@ -27,9 +27,11 @@ def test_the_solution_does_not_win_under_rafts_rule(challenge):
     assert not run.current.is_done
 
 
+@pytest.mark.long
 def test_some_variations_win_under_the_wrong_rule(challenge):
     assert any(winning_variations(challenge))
 
 
+@pytest.mark.long
 def test_no_variation_wins_under_rafts_rule(challenge):
     assert [*winning_variations(under_raft(challenge), runs(20, VARIATIONS))] == []

@@ -98,7 +98,7 @@ def test_each_form_of_a_short_verb_finds_all_others(forms: str) -> None:
         assert {len(texts.search(form)) for form in forms.split()} == {4}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("typed", "rule"),
     [

@@ -54,6 +54,7 @@ def mastery(topic: str, reviews: list[Review], day: int) -> Mastery:
     return _standing(topic, reviews, START_S + day * DAY_S, has_finished_lesson=True).mastery
 
 
+@pytest.mark.long
 @each_rule
 @pytest.mark.parametrize("servers", [0, 5], ids=["practice", "tests"])
 def test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule, servers: int) -> None:
@@ -82,12 +83,14 @@ def test_the_shown_case_refutes_the_rule_whatever_number_was_stored() -> None:
     assert not any(by_rule(rule, drawn.number).is_right for drawn in shown)
 
 
+@pytest.mark.long
 @each_rule
 def test_a_wrong_rule_is_not_mastered_in_30_days(rule: WrongRule) -> None:
     reviews = [by_rule(rule, day) for day in range(1, 31)]
     assert Mastery.MASTERED not in {mastery(rule.topic, reviews[:day], day) for day in range(31)}
 
 
+@pytest.mark.long
 @each_rule
 def test_the_student_is_told_this_rule_and_never_another(rule: WrongRule) -> None:
     reviews = [by_rule(rule, day) for day in range(1, 21)]

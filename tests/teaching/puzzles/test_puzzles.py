@@ -28,12 +28,14 @@ def solved(text: str) -> LessonRun:
 @pytest.mark.parametrize("number", [1, 2])
 @pytest.mark.parametrize("level", LEVELS)
 class TestOnTheWhiteboard:
+    @pytest.mark.long
     @pytest.mark.parametrize("topic", PUZZLES)
     def test_the_servers_have_the_logs_of_the_puzzle(self, topic, level, number):
         puzzle = draw_puzzle(topic, number, level)
         run = LessonRun(read_lesson(puzzle_lesson(puzzle), "puzzle"))
         assert position_at(run.session.moment)[0].logs == puzzle.position.logs
 
+    @pytest.mark.long
     @pytest.mark.parametrize("topic", [WINNERS, SAFE, OCCUR])
     def test_the_correct_answer_is_that_of_the_key(self, topic, level, number):
         puzzle = draw_puzzle(topic, number, level)
@@ -80,7 +82,7 @@ def test_a_demonstration_can_need_two_leaders():
     TestOnTheWhiteboard().test_the_demonstration_leaves_only_the_safe_entries(3, 281)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", PUZZLES)
 def test_no_shape_returns_within_eight_puzzles(topic):
     shapes = [shape_of(draw_puzzle(topic, number, 1).position.logs) for number in range(40)]

@@ -21,7 +21,7 @@ def test_each_reason_has_a_recipe_in_its_topic() -> None:
         assert case in {recipe.case for recipe in recipes.RECIPES[case.topic]}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_a_recipe_leads_to_its_reason_with_different_answers_to_choose(recipe) -> None:
     decision = RoundSituation(recipe, Random(1), 5).decision
@@ -30,7 +30,7 @@ def test_a_recipe_leads_to_its_reason_with_different_answers_to_choose(recipe) -
     assert len(texts) == len(decision.answers) > 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
 def test_each_wrong_answer_has_an_effect_that_a_saved_run_repeats(topic: str) -> None:
     assert "none" not in {effect.kind for effect in check_round(draw_round(topic, 1)).values()}
@@ -41,7 +41,7 @@ def test_only_equal_numbers_give_equal_rounds() -> None:
     assert first == again != other
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_the_sentences_about_a_decision_know_the_servers_that_they_name(recipe) -> None:
     decision = RoundSituation(recipe, Random(1), 5).decision
@@ -79,7 +79,7 @@ def shape_of(drawn: Round) -> tuple:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
 @pytest.mark.parametrize("servers", [0, 5], ids=["practice", "tests"])
 def test_no_shape_returns_within_eight_rounds(topic: str, servers: int) -> None:
@@ -87,7 +87,7 @@ def test_no_shape_returns_within_eight_rounds(topic: str, servers: int) -> None:
     assert {len({*shapes[first : first + 8]}) for first in range(23)} == {8}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topic", TOPICS)
 def test_the_tempting_answer_to_each_recipe_has_an_effect(topic: str) -> None:
     for number in range(len(recipes.RECIPES[topic])):

@@ -57,7 +57,7 @@ UNUSABLE = {
 """Files with the expected line of the mistake and a part of the message."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("case", UNUSABLE)
 def test_an_unusable_rule_is_reported_with_its_line(case: str) -> None:
     text, line, part = UNUSABLE[case]
@@ -108,7 +108,7 @@ CORRECT = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("case", CORRECT)
 def test_an_unusual_but_correct_rule_violates_no_property(case: str) -> None:
     verdict = try_rule(dedent(CORRECT[case]))

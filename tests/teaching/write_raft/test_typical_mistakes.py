@@ -49,7 +49,7 @@ def is_found(code: StudentCode, seeds: Iterable[int]) -> bool:
         return True
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("mistake", TYPICAL_MISTAKES, ids=lambda mistake: mistake.name)
 def test_a_typical_mistake_is_found_in_a_few_runs(mistake: StudentCode) -> None:
     if mistake.name in HARMLESS:
@@ -59,14 +59,14 @@ def test_a_typical_mistake_is_found_in_a_few_runs(mistake: StudentCode) -> None:
         assert is_found(mistake, (known, *range(ENOUGH_RUNS)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("solution", CORRECT_SOLUTIONS, ids=lambda solution: solution.name)
 def test_a_correct_solution_violates_no_property(solution: StudentCode) -> None:
     assert not wrong_example(solution.rule, solution.function)
     assert not is_found(solution, range(runs(4, 500)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_search_prefers_a_counterexample_with_few_actions_and_servers() -> None:
     # The first violation that this search finds needs many more actions, even in its shortest version.
     mistake = next(code for code in TYPICAL_MISTAKES if code.name == LATE_MESSAGE)

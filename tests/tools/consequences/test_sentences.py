@@ -17,14 +17,14 @@ timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
 """S1 has committed its no-op with S2, and S3 asks S2 for its vote in term 2."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(60))
 @pytest.mark.parametrize("make_decision", [round_decision, free_decision])
 def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None:
     assert [sentence for sentence, is_true in judged(make_decision, seed) if not is_true] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(20))
 @pytest.mark.parametrize("make_decision", [further_round_decision, further_free_decision])
 def test_each_sentence_beyond_figure_2_is_true(make_decision, seed) -> None:

@@ -137,7 +137,7 @@ def test_no_response_is_missing_if_no_client_asked():
     assert run_study(study, ()).headline == NO_CLIENT
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", shipped_studies())
 def test_a_typical_study_stays_near_the_medians(name):
     study = with_lines(typical_study(name), [(1, f"seeds {shipped_study(name).seeds or 3}")])

@@ -20,7 +20,7 @@ def counts(groups):
     return {key: group.share.count for key, group in groups.items()}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_with_fresh_timers_each_of_four_equal_followers_wins_a_quarter(seed):
     text = f"cluster 5 seed={seed}\ntimeout S5\nrun 200ms\ncrash S5"

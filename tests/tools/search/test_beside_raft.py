@@ -25,7 +25,7 @@ def test_the_sides_have_the_names_of_the_condition_and_of_raft():
     assert [side.branch.name for side in sides(unsafe(change).story)] == [change, RAFT]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_in_each_stored_story_only_the_changed_side_comes_to_harm():
     harms = {
         verdict.changes: [

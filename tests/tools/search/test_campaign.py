@@ -44,7 +44,7 @@ def test_the_same_seed_gives_the_same_simulation() -> None:
     assert trace_hash(run_seed(5, EVENTS).history) == trace_hash(run_seed(5, EVENTS).history)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_different_seeds_give_different_clusters_options_and_faults() -> None:
     settings = [random_settings(seed) for seed in range(60)]
     assert {s.servers for s in settings} == set(range(1, 8))

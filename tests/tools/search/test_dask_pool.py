@@ -91,7 +91,7 @@ def kill_worker(number: int) -> int:
     return number
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_search_on_dask_gives_the_same_result_as_a_local_search(cluster: LocalCluster) -> None:
     here = search_for("commit_min_log_len")
     there = search_for("commit_min_log_len", pool=DaskPool(cluster.scheduler_address))
@@ -101,7 +101,7 @@ def test_a_search_on_dask_gives_the_same_result_as_a_local_search(cluster: Local
     assert (there.seed, there.session) == (here.seed, here.session)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_search_completes_all_runs_after_a_worker_was_killed(own_cluster: LocalCluster) -> None:
     goal = SearchGoal("none", "election_safety")
     search = search_randomly(
@@ -139,7 +139,7 @@ def test_a_task_that_dask_has_given_up_is_repeated(
     assert done == parts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_task_that_kills_every_worker_is_reported(
     strict_cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -127,7 +127,7 @@ def test_discarding_messages_without_effect_omits_no_server_state(
 # Search without variants
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "bounds", [Bounds(3, 1, 1, 2), Bounds(2, 3, 1, 1), Bounds(4, 1, 1, 0), Bounds(3, 3, 0, 0)]
 )
@@ -231,7 +231,7 @@ def test_the_exhaustive_search_reaches_the_same_server_states_as_the_simulator(s
             assert host.server.with_role(shown) == site.server
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "seed"),
     [
@@ -274,7 +274,7 @@ FOUND_VARIANTS = (
 )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", FOUND_VARIANTS)
 def test_the_violation_of_a_variant_is_found_and_occurs_in_the_simulator(name: str) -> None:
     goal = SearchGoal.of(name)

@@ -18,7 +18,7 @@ from tests.core.sim.move_campaign import any_move, random_session
 from tests.core.sim.worlds import do, led_by
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("move", "assumption"), [(_lose_data, STABLE_STORAGE), (_read_with_slow_clock, leases.CLOCKS)]
 )
@@ -34,7 +34,7 @@ def test_a_campaign_accepts_the_violations_that_name_a_broken_assumption(
     assert run.violations == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_campaigns_use_all_actions_except_bugs():
     used = set(KINDS)
     for number in range(8):

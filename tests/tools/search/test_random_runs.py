@@ -26,7 +26,7 @@ def action_events(branch: Branch) -> list[Acted]:
     return [r.event for r in branch.records() if isinstance(r.event, Acted)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_random_simulations_violate_no_property(random_runs: list[RandomRun]) -> None:
     assert [seed for seed, run in zip(SEEDS, random_runs, strict=True) if run.violations] == []
 

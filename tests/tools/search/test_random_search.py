@@ -51,7 +51,7 @@ def replayed(finding: SearchFinding) -> tuple[ScenarioRunner, Checker]:
     return player, checker
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each_quick
 def test_the_search_finds_the_violation_that_the_variant_is_known_for(variant: str) -> None:
     finding = finding_of(variant)
@@ -60,7 +60,7 @@ def test_the_search_finds_the_violation_that_the_variant_is_known_for(variant: s
     assert finding.minimal
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @each_quick
 def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(variant: str) -> None:
     finding = finding_of(variant)
@@ -114,7 +114,7 @@ def test_a_counterexample_opens_as_a_session_with_two_named_branches() -> None:
     assert opening.session.title.endswith("is violated")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("property_name", [ANY_PROPERTY, "election_safety"])
 def test_the_random_search_finds_no_violation_without_variants(property_name: str) -> None:
     finding = search_for(NO_VARIANT, property_name, runs=60)
@@ -222,7 +222,7 @@ def test_a_search_for_an_unknown_variant_is_rejected() -> None:
         SearchGoal.of("no_log_check", "lifeness")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_search_replaces_a_long_counterexample_by_a_shorter_one_from_later_runs() -> None:
     goal = SearchGoal.of("log_not_persisted")
     finding, reports = run_to_end(search_randomly(goal, seed=4, clock=stopped_clock))

@@ -61,7 +61,7 @@ def situation(request: pytest.FixtureRequest, qapp: QApplication) -> Iterator[Si
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_nothing_overlaps_or_is_cut_off_at_any_size(situation: Situation) -> None:
     window = situation.window
     found = []
@@ -76,17 +76,17 @@ def test_nothing_overlaps_or_is_cut_off_at_any_size(situation: Situation) -> Non
     assert not found, "\n".join(found)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_window_has_the_contents_of_its_reference_text(situation: Situation) -> None:
     assert situation.contents == (REFERENCE / f"{situation.name}.txt").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_whole_window_follows_the_theme(situation: Situation) -> None:
     assert changed_share(situation.images[DARK], situation.images[LIGHT]) >= 1 - _BLOCKS
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", PICTURES)
 def test_the_window_looks_like_its_reference_image(qtbot: QtBot, name: str) -> None:
     theme = PICTURES[name]

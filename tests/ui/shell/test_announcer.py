@@ -120,6 +120,7 @@ def test_a_crash_does_not_announce_the_sentence_before_it(person, hear, open_les
     assert "Ann" not in heard
 
 
+@pytest.mark.long
 def test_a_verdict_is_announced_without_its_question(person, hear, open_lesson):
     open_lesson().go_to("one-side-continues")
     assert "should have continued" in hear()
@@ -148,6 +149,7 @@ def test_enter_on_a_server_leads_to_the_tool_of_the_step(person, open_lesson):
     assert window.focusWidget() is window.play_bar.tools["wipe"]
 
 
+@pytest.mark.long
 def test_a_prediction_is_repeated_once(person, hear, open_lesson):
     open_lesson().go_to("copies")
     person.window.lessons.steps.answer(3)
@@ -228,6 +230,7 @@ def test_a_repeated_refusal_is_announced_again(person, hear):
         assert hear() == "This is not possible."
 
 
+@pytest.mark.long
 def test_slides_announce_their_title_and_their_question(person, hear, tmp_path):
     (tmp_path / "mine.md").write_text(HEAD + CRASH + PREDICTION, encoding="utf-8")
     (tmp_path / "class.plan.md").write_text(PLAN, encoding="utf-8")

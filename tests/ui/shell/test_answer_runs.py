@@ -127,6 +127,7 @@ def test_each_link_has_its_facts():
     assert sorted(places) == sorted([*SCENARIO_FACTS, *BUG_FACTS, *SLIDER_FACTS])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", SCENARIO_FACTS)
 def test_a_scenario_plays_through_its_claim_to_its_outcome(person, place):
     run = watched(person, place).story.run
@@ -138,6 +139,7 @@ def test_a_scenario_plays_through_its_claim_to_its_outcome(person, place):
         assert condition.holds(StateCursor(run.history, stop.branch, stop.count)), fact
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("change", BUG_FACTS)
 def test_a_bug_plays_from_its_decision_to_the_claimed_harm(person, change):
     player, (decision, harm) = watched(person, change), BUG_FACTS[change]
@@ -147,6 +149,7 @@ def test_a_bug_plays_from_its_decision_to_the_claimed_harm(person, change):
     assert harm in (player.story.endings[0].text if player.story.endings else player.story.outcome)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", SLIDER_FACTS)
 def test_sliders_give_the_claimed_result(person, place):
     watch_answer(person.window.context, QUESTIONS[place], lambda: None)
@@ -156,6 +159,7 @@ def test_sliders_give_the_claimed_result(person, place):
     assert sliders.result.numbers.values[measure] == value
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", ["many_votes", "any_leader", "8 1"])
 def test_esc_returns_to_the_guide_and_the_own_run(person, place):
     context, own = person.window.context, person.session
@@ -191,6 +195,7 @@ def own_lesson(person, tmp_path):
     assert person.window.lessons.open(str(path))
 
 
+@pytest.mark.long
 def test_the_text_of_a_lesson_is_hidden_only_during_an_answer(person, own_lesson):
     context = person.window.context
     before = context.arrangement.situation
@@ -210,6 +215,7 @@ def test_the_play_bar_returns_to_the_speed_of_the_own_run(person):
     assert texts() == before
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("command", ["home-page", "lessons"])
 def test_an_answer_ends_on_the_way_back_to_a_lesson(person, own_lesson, command):
     context = person.window.context

@@ -124,11 +124,13 @@ def has_number_of_client(text: str) -> bool:
     return bool(re.search(r"\bC\d+\b", text))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("run", RUNS)
 def test_no_passenger_appears_under_a_number(shared_window, run):
     assert not set(filter(has_number_of_client, walked_texts(shared_window, run)))
 
 
+@pytest.mark.long
 def test_the_walk_notices_a_stored_sentence_with_a_number(shared_window, monkeypatch):
     renamed = Naming.renamed
     monkeypatch.setattr(Naming, "renamed", lambda _, text: renamed(Naming(), text))

@@ -73,7 +73,7 @@ def test_commands_that_were_run_last_come_first(person: Person) -> None:
     opened.close()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_enter_does_nothing_if_no_command_matches(person: Person) -> None:
     opened = palette(person, "qqqq")
     assert rows(opened) == []

@@ -15,7 +15,7 @@ def titles(typed: str, *commands: WindowCommand, recent: tuple[str, ...] = ()) -
     return [found.title for found in find_commands(typed, commands, recent)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_command_is_found_first_by_its_title() -> None:
     for command in COMMANDS:
         assert find_commands(command.title, COMMANDS)[0].title == command.title

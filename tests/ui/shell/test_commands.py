@@ -33,7 +33,7 @@ from raftviz.ui.tools.live.controller import LiveController
 from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SETTINGS = Settings(servers=9, members=7, seed=4, requests_us=ms(20), options=Options(batch=3))
 FOUND = SearchFinding(found=True, variant="vote_not_persisted", session="raftviz 1\n")

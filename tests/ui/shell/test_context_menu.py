@@ -48,7 +48,7 @@ def things(person: Person) -> dict[str, Picked | None]:
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("thing", ["server", "message", "link", "entry", "client", "background"])
 def test_a_context_menu_fits_on_a_low_screen(person: Person, thing: str) -> None:
     menu = open_menu(person, things(person)[thing])

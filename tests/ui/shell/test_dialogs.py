@@ -61,7 +61,7 @@ def is_on_screen(dialog: QDialog) -> bool:
     return shown and small.contains(dialog.frameGeometry())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_dialogs_and_their_buttons_fit_on_a_small_screen_with_large_text(
     window: MainWindow,
 ) -> None:

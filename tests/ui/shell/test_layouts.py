@@ -26,6 +26,7 @@ def test_at_first_the_selection_is_above_the_history_and_the_drawer_is_closed(pe
     assert selection.bottom() < history.top()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 @pytest.mark.parametrize("panel", PANEL_TITLES)
 def test_every_id_opens_a_place(person: Person, panel: str) -> None:
@@ -34,6 +35,7 @@ def test_every_id_opens_a_place(person: Person, panel: str) -> None:
     assert (context.stage_parts | context.panel_widgets)[panel_for(panel)].isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("panel", ["rules", "glossary", "futures"])
 def test_esc_closes_a_wide_page_and_gives_the_focus_to_the_stage(person: Person, panel: str):
     before = box_of(person.window.stage)
@@ -101,6 +103,7 @@ def test_the_lesson_panel_has_the_full_height_of_the_column(person: Person) -> N
     assert person.open_panels() == {"lessons"}
 
 
+@pytest.mark.long
 def test_the_drawer_is_open_again_after_a_lesson(person: Person) -> None:
     person.window.context.show_panel("clients")
     assert person.window.lessons.open("why-agree")
@@ -123,6 +126,7 @@ def test_selecting_a_layout_closes_the_comparison_and_shows_the_cluster(
     assert person.window.canvas.isVisible()
 
 
+@pytest.mark.long
 def test_a_comparison_stays_open_after_presenter_mode(person: Person) -> None:
     window = person.window
     before = person.open_panels()
@@ -151,6 +155,7 @@ def test_closing_a_comparison_in_presenter_mode_shows_the_cluster_at_every_heigh
     assert window.canvas.isVisible()
 
 
+@pytest.mark.long
 def test_the_cluster_stays_visible_at_the_text_size_of_an_earlier_comparison(
     person: Person,
 ) -> None:
@@ -177,6 +182,7 @@ def test_panels_fit_a_text_size_that_changed_during_a_comparison(person: Person)
     assert window.places.card_of("story").width() == pytest.approx(1.5 * before, abs=1)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("key", ["Ctrl+1", "Ctrl+2"])
 def test_pressing_the_shortcut_of_the_current_layout_resets_the_layout(
     person: Person, key: str
@@ -187,6 +193,7 @@ def test_pressing_the_shortcut_of_the_current_layout_resets_the_layout(
     assert "timeline" not in person.open_panels()
 
 
+@pytest.mark.long
 def test_the_presenter_layout_starts_presenter_mode(person: Person) -> None:
     person.press("Ctrl+3")
     assert person.window.isFullScreen()
@@ -196,6 +203,7 @@ def test_the_presenter_layout_starts_presenter_mode(person: Person) -> None:
     assert person.window.menu_bar.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "panels", [("clients",), ("state-machines", "inspector"), ("story", "logs"), ("futures",)]
 )
@@ -223,6 +231,7 @@ def test_a_card_with_a_header_does_not_repeat_its_title(person: Person) -> None:
     assert not window.panels["story"].view.heading.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 @pytest.mark.parametrize("place", [Place.DRAWER, Place.WHAT_IF, Place.HELP])
 def test_a_click_on_a_tab_does_not_move_the_tabs(person: Person, place: Place) -> None:

@@ -20,6 +20,7 @@ def press(person: Person, *keys: str) -> QWidget:
     return person.window.focusWidget()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("key", ["Return", "Space"])
 def test_a_key_presses_the_button_that_tab_has_reached(person: Person, key: str) -> None:
     view = view_of(person, "why-agree")

@@ -52,7 +52,7 @@ def test_all_tools_appear_at_the_same_moment_and_a_button_leads_back(person: Per
     assert person.open_panels() == {"lessons"}
 
 
-@slow
+@pytest.mark.long
 @pytest.mark.parametrize("keys", [("Ctrl+3", "Esc", "Esc"), ("=", "=")])
 def test_the_view_returns_after_a_presentation_or_a_comparison(
     person: Person, keys: tuple[str, ...]
@@ -160,7 +160,7 @@ def test_the_check_reports_only_the_step_that_needs_scrolling() -> None:
     assert [fault.line for fault in find_long_steps(parsed)] == [parsed.steps[0].line]
 
 
-@slow
+@pytest.mark.long
 def test_the_end_of_a_lesson_names_a_mistake_and_leads_back(person: Person, tmp_path: Path) -> None:
     view_of(person, file_with(tmp_path, CRASH + PREDICTION + END))
     lessons, panel = person.window.lessons, person.window.panels["lessons"].view
@@ -198,7 +198,7 @@ def test_the_glossary_does_not_cover_the_clicked_paragraph(person: Person, tmp_p
     assert label.mapTo(page.viewport(), label.rect().bottomLeft()).y() <= page.viewport().height()
 
 
-@slow
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 @pytest.mark.parametrize("panel", [row.id for row in PANELS])
 def test_a_lesson_keeps_its_text_and_its_buttons_beside_every_panel(person: Person, panel: str):
@@ -215,7 +215,7 @@ def test_each_step_of_a_lesson_has_the_step_buttons(person: Person, tmp_path: Pa
     assert all(button.isVisible() for button in person.window.play_bar.buttons.values())
 
 
-@slow
+@pytest.mark.long
 def test_read_asks_for_a_server_if_none_is_selected(person: Person) -> None:
     view_of(person, "reads-with-read-index", 9)
     person.window.context.actions["read-from"].trigger()

@@ -144,6 +144,7 @@ def test_the_play_bar_appears_with_the_first_move_and_the_stage_keeps_its_size(w
     assert window.stage.size() == size
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("step", "reduced", "is_shown"), [(1, False, False), (2, False, True), (2, True, False)]
 )
@@ -301,6 +302,7 @@ def test_a_bug_hunt_offers_the_reasons_of_a_harm(window, cause_harm) -> None:
     assert window.context.is_panel_shown("story")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("link", "rule"),
     [

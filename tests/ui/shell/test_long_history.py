@@ -95,6 +95,7 @@ def test_the_window_opens_a_long_history_in_small_parts(
     assert person.window.panels["story"].view.list.rows
 
 
+@pytest.mark.long
 def test_each_panel_reads_a_long_history_in_small_parts(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -79,7 +79,7 @@ class TestKeyboard:
                 break
         assert person.leader().id != old
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_stepping_back_restores_each_previous_state(self, person: Person) -> None:
         person.press("Alt+Shift+Right")
         first = person.session.moment.last
@@ -93,7 +93,7 @@ class TestKeyboard:
             assert (person.session.count, person.session.time_us) == (count, time_us)
             assert person.state.hosts == hosts
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
         for _ in range(60):
             person.press("Alt+Shift+Right")
@@ -119,7 +119,7 @@ class TestKeyboard:
         person.press("D")
         assert doomed.id not in person.state.flights
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_held_message_stays_in_flight_until_it_is_released(self, person: Person) -> None:
         play_until_led(person)
         person.press("C")
@@ -144,7 +144,7 @@ class TestKeyboard:
         assert {flight.source for flight in new} == {leader}
         assert len(new) == 4
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_all_logs_match_after_a_partition_is_healed(self, person: Person) -> None:
         play_until_led(person)
         person.press("X")
@@ -361,7 +361,7 @@ class TestTheWindow:
         assert person.session is before
         assert "none.raft" in person.status
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_five_scenarios_violate_no_property(self, person: Person) -> None:
         for scenario in ("quiet-cluster", "leader-crashes", "split-vote", "partition", "figure-7"):
             person.window.controller.open(Session.of_scenario(read_scenario(scenario)))
@@ -372,7 +372,7 @@ class TestTheWindow:
 
 
 class TestDisks:
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_shortcut_compacts_the_log_of_the_selected_server(self, person: Person) -> None:
         play_until_led(person)
         for _ in range(12):
@@ -383,7 +383,7 @@ class TestDisks:
         log = person.leader().server.log
         assert log.snapshot_index == person.leader().server.last_applied > 0
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_server_with_a_full_disk_stores_no_entries_until_space_is_free(
         self, person: Person
     ) -> None:

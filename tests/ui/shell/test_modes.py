@@ -14,6 +14,7 @@ def compare(person: Person) -> None:
     person.window.compare.compare_with(person.session.history.root)
 
 
+@pytest.mark.long
 def test_the_view_menu_says_what_esc_does(person: Person) -> None:
     action = person.window.command_actions["leave-mode"]
     for key, leaving in (
@@ -38,6 +39,7 @@ def test_esc_leads_from_the_course_to_home_and_then_to_the_cluster(person: Perso
     assert not person.window.home.is_shown
 
 
+@pytest.mark.long
 def test_esc_leaves_the_mode_that_began_last(person: Person) -> None:
     compare(person)
     person.press("F11")
@@ -57,6 +59,7 @@ def test_leaving_a_comparison_does_not_end_the_presentation(person: Person) -> N
     assert person.window.presenter.showing
 
 
+@pytest.mark.long
 def test_esc_selects_nothing_when_there_is_no_mode_to_leave(person: Person) -> None:
     person.press("2")
     person.press("F11")

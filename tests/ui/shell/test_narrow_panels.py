@@ -34,6 +34,7 @@ def assert_calm(card: QWidget) -> None:
     assert not any(area.horizontalScrollBar().maximum() for area in areas), card.accessibleName()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("panel", SIDE_PANELS)
 def test_a_panel_has_one_scroll_bar_and_is_not_too_wide(person: Person, panel: str) -> None:
     person.window.controller.select(PickedServer(person.elect()))

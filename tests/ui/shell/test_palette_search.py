@@ -72,6 +72,7 @@ def test_home_has_a_button_that_searches(person: Person) -> None:
     assert home.is_shown
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "typed"),
     [
@@ -90,38 +91,45 @@ def test_a_result_leaves_home(person: Person, kind: str, typed: str) -> None:
     assert not home.is_shown
 
 
+@pytest.mark.long
 def test_enter_waits_for_the_texts(person: Person) -> None:
     opened = start_search(person, "byzantine")
     QTest.keyClick(opened.line, Qt.Key.Key_Return)
     assert not opened.isVisible()
 
 
+@pytest.mark.long
 def test_a_guide_opens_at_the_section(person: Person) -> None:
     article = choose(person, "answering a complaint", "Guide")
     page = person.window.findChild(GuidesView).page
     assert page.textCursor().block().text() == article.title
 
 
+@pytest.mark.long
 def test_sections_with_the_same_heading_name_their_guides(person: Person) -> None:
     guides = [row.text(1) for row in rows(search(person, "limits")) if row.text(0) == "Limits"]
     assert len({*guides}) == len(guides) > 1
 
 
+@pytest.mark.long
 def test_watch_opens_the_lesson_about_a_word(person: Person) -> None:
     watch(person, "split vote")
     assert person.window.lessons.run.lesson.name == "split-votes"
 
 
+@pytest.mark.long
 def test_the_button_says_if_it_starts_a_lesson(person: Person) -> None:
     assert search(person, "split vote").watch_button.text() == dialog.START_LESSON
 
 
+@pytest.mark.long
 def test_watch_plays_a_scenario_from_its_first_bookmark(person: Person) -> None:
     watch(person, "leader-crashes")
     assert person.session.time_us == person.session.bookmarks[0].time_us
     assert person.session.playback.playing
 
 
+@pytest.mark.long
 def test_watch_plays_the_story_of_a_bug(person: Person) -> None:
     watch(person, "no_log_check")
     assert person.session.playback.playing
@@ -130,6 +138,7 @@ def test_watch_plays_the_story_of_a_bug(person: Person) -> None:
     assert person.session.violations
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("logs", ["S1: 1 1 2\nS2: 1 1\nS3: 1", "[[1,1,2],[1,1],[1]]"])
 def test_pasted_logs_open_on_the_whiteboard(person: Person, logs: str) -> None:
     QTest.keyClick(search(person, logs).line, Qt.Key.Key_Return)
@@ -137,18 +146,21 @@ def test_pasted_logs_open_on_the_whiteboard(person: Person, logs: str) -> None:
     assert position_at(person.session.moment)[0].logs == {1: (1, 1, 2), 2: (1, 1), 3: (1,)}
 
 
+@pytest.mark.long
 def test_a_question_finds_no_command_with_one_of_its_words(person: Person) -> None:
     results = search(person, "persist in background").results
     assert "persist-first" in raft_questions()[results[0].title].rules
     assert "Command" not in [found.kind for found in results]
 
 
+@pytest.mark.long
 def test_commands_whose_name_was_not_typed_follow_the_answers(person: Person) -> None:
     kinds = [found.kind == "Command" for found in search(person, "majority").results]
     assert kinds == sorted(kinds)
     assert not kinds[0]
 
 
+@pytest.mark.long
 def test_the_down_key_skips_the_headings(person: Person) -> None:
     opened = search(person, "why are election timeouts random")
     assert opened.rows.topLevelItemCount() > len(opened.results) + 1
@@ -157,17 +169,20 @@ def test_the_down_key_skips_the_headings(person: Person) -> None:
         assert opened.current == opened.results[row]
 
 
+@pytest.mark.long
 def test_a_bug_opens_at_its_page(person: Person) -> None:
     QTest.keyClick(search(person, "no_sessions").line, Qt.Key.Key_Return)
     panel = person.window.context.open_panel("variants")
     assert (panel.changes, panel.card.article.isHidden()) == (("no_sessions",), False)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("typed", ["larger", "lt", "lrt", "dark", "command palette"])
 def test_matching_commands_stay_first(person: Person, typed: str) -> None:
     assert search(person, typed).results[0].target == find_commands(typed, COMMANDS)[0].id
 
 
+@pytest.mark.long
 def test_homework_hides_the_summary_of_each_edition(
     shipped, person_with_own_window: Person, tmp_path
 ) -> None:
@@ -177,11 +192,13 @@ def test_homework_hides_the_summary_of_each_edition(
     assert not finds_summary(person)
 
 
+@pytest.mark.long
 def test_an_open_question_hides_the_summary_of_its_lesson(person: Person) -> None:
     person.window.lessons.open(LESSON)
     assert not finds_summary(person)
 
 
+@pytest.mark.long
 def test_only_the_glossary_is_quoted_during_a_question(person: Person) -> None:
     person.window.lessons.open(LESSON)
     opened = search(person, "split vote timeout")
@@ -189,6 +206,7 @@ def test_only_the_glossary_is_quoted_during_a_question(person: Person) -> None:
     assert opened.watch_button.isHidden()
 
 
+@pytest.mark.long
 def test_logs_are_not_analyzed_during_a_question(person: Person) -> None:
     person.window.lessons.open(LESSON)
     assert "Logs" not in [found.kind for found in search(person, "S1: 1 2\nS2: 1\nS3: 1").results]
@@ -204,6 +222,7 @@ def test_commands_are_found_without_full_text_search(person: Person, monkeypatch
     assert opened.note.text() == dialog.ONLY_COMMANDS
 
 
+@pytest.mark.long
 def test_a_click_shows_the_whole_answer_in_the_palette(person: Person) -> None:
     opened = search(person, "no_sessions")
     opened.rows.itemClicked.emit(rows(opened)[0], 0)
@@ -211,12 +230,14 @@ def test_a_click_shows_the_whole_answer_in_the_palette(person: Person) -> None:
     assert dict(opened.current.sections)["Effect"] in opened.about.toPlainText()
 
 
+@pytest.mark.long
 def test_a_question_behind_home_does_not_limit_the_search(person: Person) -> None:
     person.window.lessons.open(LESSON)
     person.window.context.get(HomeController).show()
     assert search(person, "vote").note.isHidden()
 
 
+@pytest.mark.long
 def test_hidden_conclusions_alone_do_not_limit_the_search(person: Person, tmp_path) -> None:
     path = tmp_path / "own.md"
     step = "# One\n\nLook.\n\n```{watch}\nhide: conclusions\n```\n"
@@ -225,6 +246,7 @@ def test_hidden_conclusions_alone_do_not_limit_the_search(person: Person, tmp_pa
     assert search(person, "vote").note.isHidden()
 
 
+@pytest.mark.long
 def test_a_long_text_is_searched_when_its_results_are_needed(person: Person) -> None:
     opened = search(person, "")
     opened.line.insert("unconditional_truncate")
@@ -233,6 +255,7 @@ def test_a_long_text_is_searched_when_its_results_are_needed(person: Person) -> 
     assert person.window.context.open_panel("variants").changes == ("unconditional_truncate",)
 
 
+@pytest.mark.long
 def test_the_hidden_list_of_bugs_gets_no_keys(person: Person) -> None:
     opened = search(person, "no_sessions")
     opened.activateWindow()
@@ -241,6 +264,7 @@ def test_the_hidden_list_of_bugs_gets_no_keys(person: Person) -> None:
     assert not person.window.focusWidget().isHidden()
 
 
+@pytest.mark.long
 def test_everyday_questions_find_their_answers_early(person: Person) -> None:
     wanted = {
         "why an entry on a majority can be lost": "Can an entry on a majority still be lost?",
@@ -257,17 +281,20 @@ def test_everyday_questions_find_their_answers_early(person: Person) -> None:
         assert any(target in (found.target, found.title) for found in opened.results[:3]), typed
 
 
+@pytest.mark.long
 def test_a_wanted_action_says_why_it_cannot_run(person: Person) -> None:
     opened = search(person, "how do I drop a message")
     hint = next(command.hint for command in COMMANDS if command.id == "drop")
     assert hint in opened.about.toPlainText()
 
 
+@pytest.mark.long
 def test_a_question_shows_its_whole_answer(person: Person) -> None:
     opened = search(person, "indexes start at 1")
     assert raft_questions()[opened.current.title].answer in opened.about.toPlainText()
 
 
+@pytest.mark.long
 def test_without_a_good_match_the_chapters_are_offered(person: Person) -> None:
     opened = search(person, "leader certificates kubernetes")
     assert opened.about.toPlainText().startswith(dialog.NO_GOOD_MATCH)
@@ -278,18 +305,21 @@ def test_without_a_good_match_the_chapters_are_offered(person: Person) -> None:
     )
 
 
+@pytest.mark.long
 def test_only_weak_matches_are_listed_as_the_nearest_questions(person: Person) -> None:
     opened = search(person, "Are learners genuinely worthwhile?")
     assert "learner" in opened._find(opened.line.text())[dialog.NEAREST_QUESTIONS][0].text
     assert dialog.NEAREST_QUESTIONS not in opened._find("why are timeouts random")
 
 
+@pytest.mark.long
 def test_enter_prefers_a_command_to_the_nearest_questions(person: Person) -> None:
     opened = search(person, "larger txt")
     assert opened.rows.findItems(dialog.NEAREST_QUESTIONS, Qt.MatchFlag.MatchExactly)
     assert opened.current.title == "Larger text"
 
 
+@pytest.mark.long
 def test_a_watched_answer_returns_to_the_search_on_the_home_page(person: Person) -> None:
     home, title = person.window.context.get(HomeController), "When is votedFor reset?"
     home.show()
@@ -300,6 +330,7 @@ def test_a_watched_answer_returns_to_the_search_on_the_home_page(person: Person)
     assert person.window.findChildren(CommandPalette)[-1].current.title == title
 
 
+@pytest.mark.long
 def test_a_rule_links_to_its_questions(person: Person) -> None:
     title, panel = "When is votedFor reset?", person.window.context.open_panel("rules")
     panel.look_at("voted-for")
@@ -308,6 +339,7 @@ def test_a_rule_links_to_its_questions(person: Person) -> None:
     assert person.window.findChild(GuidesView).page.textCursor().block().text() == title
 
 
+@pytest.mark.long
 def test_the_guide_hides_its_answers_during_a_question(person: Person) -> None:
     choose(person, "split vote", "Question")
     person.window.lessons.open(LESSON)

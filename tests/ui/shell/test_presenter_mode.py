@@ -130,6 +130,7 @@ def test_a_lesson_uses_a_third_of_the_width_in_presenter_mode(person: Person) ->
     assert share == pytest.approx(1 / 3, abs=0.02)
 
 
+@pytest.mark.long
 def test_the_timeline_beside_a_lesson_is_high_enough_in_presenter_mode(person: Person) -> None:
     window = person.window
     window.resize(1366, 768)
@@ -157,6 +158,7 @@ def test_a_window_without_a_size_can_present_a_lesson(person: Person) -> None:
     assert window.presenter.showing
 
 
+@pytest.mark.long
 def test_panels_can_move_while_a_maximized_window_is_hidden(person: Person) -> None:
     window = person.window
     window.showFullScreen()

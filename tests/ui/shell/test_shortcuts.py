@@ -185,7 +185,7 @@ def unconverted(node: ast.AST) -> Iterator[ast.Constant]:
             yield from unconverted(child)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_text_of_the_window_bypasses_the_conversion() -> None:
     package, found = Path(raftviz.__file__).parent, []
     for path in package.rglob("*.py"):

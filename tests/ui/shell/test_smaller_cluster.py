@@ -9,7 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 POPUPS = (
     "type-request", "request-to", "load", "partition", "act", "go-to", "until", "bookmark",

@@ -88,7 +88,7 @@ def opened(clone: Path, tmp_path: Path) -> Iterator[Open]:
         yield start
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_sigterm_closes_a_window_that_waits_for_events(opened: Open) -> None:
     process = opened("idle")
     process.send_signal(signal.SIGTERM)
@@ -96,7 +96,7 @@ def test_sigterm_closes_a_window_that_waits_for_events(opened: Open) -> None:
     assert process.returncode == 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ctrl_c_closes_the_window_after_the_running_code(opened: Open) -> None:
     process = opened("busy")
     process.send_signal(signal.SIGINT)
@@ -104,7 +104,7 @@ def test_ctrl_c_closes_the_window_after_the_running_code(opened: Open) -> None:
     assert process.returncode == 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ctrl_c_asks_about_changes_each_time_and_ends_the_process_if_there_is_no_answer(
     opened: Open,
 ) -> None:

@@ -93,7 +93,7 @@ def test_commands_are_evaluated_after_events_only(
     assert len(calls) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_panels_that_show_the_time_are_updated_between_two_events(
     person_with_own_window: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -121,7 +121,7 @@ def view_of(person: Person, name: str) -> QWidget:
     return views[name]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_views_that_show_the_time_look_different_after_a_frame_without_an_event(
     person_with_own_window: Person,
 ) -> None:

@@ -21,6 +21,7 @@ QUESTION = (
 )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("body", [LONG, QUESTION], ids=["task", "question"])
 @pytest.mark.parametrize("opened", ["inspector", "glossary", "settings"])
 def test_no_card_covers_the_task_or_the_picture(person: Person, tmp_path: Path, body, opened):
@@ -45,6 +46,7 @@ def test_the_step_gets_its_room_back_from_the_settings(person: Person, tmp_path:
     assert panel(person)._page.size() == size
 
 
+@pytest.mark.long
 def test_the_closing_screen_replaces_the_last_step_until_back(person: Person, tmp_path: Path):
     view_of(person, file_with(tmp_path, CRASH))
     place = panel(person)

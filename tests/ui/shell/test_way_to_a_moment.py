@@ -221,6 +221,7 @@ def opened(shared_window: SharedWindow, session: Session) -> Person:
     return person
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("seed", "run"), [*enumerate(RUNS)])
 def test_a_random_way_leads_to_what_new_views_show(shared_window, seed: int, run: str) -> None:
     person, random = opened(shared_window, session_of(*RUNS[run])), Random(seed)

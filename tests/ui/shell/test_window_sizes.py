@@ -119,7 +119,7 @@ def test_a_window_from_a_larger_screen_fits_into_the_present_screen(qtbot: QtBot
     assert window.screen().availableGeometry().contains(window.geometry())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_closing_a_comparison_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     window = person.window
@@ -133,7 +133,7 @@ def test_closing_a_comparison_restores_all_sizes(person: Person, size: tuple[int
     assert window.minimumSizeHint() == least
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_leaving_presenter_mode_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     person.window.resize(*size)
@@ -144,7 +144,7 @@ def test_leaving_presenter_mode_restores_all_sizes(person: Person, size: tuple[i
     assert shown_sizes(person.window) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_resetting_the_text_size_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     person.window.resize(*size)
@@ -155,7 +155,7 @@ def test_resetting_the_text_size_restores_all_sizes(person: Person, size: tuple[
     assert shown_sizes(person.window) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_low_window_does_not_use_the_panel_sizes_for_larger_text(person: Person) -> None:
     window = person.window
     window.resize(1280, 720)
@@ -168,7 +168,7 @@ def test_a_low_window_does_not_use_the_panel_sizes_for_larger_text(person: Perso
     assert shown_sizes(window) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", SCREENS[2:])
 def test_the_contents_fit_into_a_small_window_with_large_text(
     person: Person, size: tuple[int, int]
@@ -184,7 +184,7 @@ def test_the_contents_fit_into_a_small_window_with_large_text(
         settle()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_closing_the_window_during_a_comparison_keeps_the_sizes_from_before_the_comparison(
     qtbot: QtBot, person: Person
 ) -> None:
@@ -224,7 +224,7 @@ def test_a_width_that_the_user_chose_returns_with_the_size_of_the_window(person:
     assert before["story"].width() == 500
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_panels_regain_their_width_after_larger_text_and_a_narrow_window(
     person: Person,
 ) -> None:
@@ -239,7 +239,7 @@ def test_panels_regain_their_width_after_larger_text_and_a_narrow_window(
     assert shown_sizes(window) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_panel_needs_more_room_than_the_smallest_window_has(
     person_with_own_window: Person,
 ) -> None:
@@ -251,7 +251,7 @@ def test_no_panel_needs_more_room_than_the_smallest_window_has(
         assert window.places.minimumSizeHint().width() <= window.width(), panel
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_panel_beside_the_cluster_is_clipped_in_a_small_window(
     person_with_own_window: Person, tmp_path: Path
 ) -> None:
@@ -269,7 +269,7 @@ def test_no_panel_beside_the_cluster_is_clipped_in_a_small_window(
     assert clipped == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(
     person: Person, tmp_path: Path
 ) -> None:
@@ -285,7 +285,7 @@ def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(
     assert table.verticalHeader().length() <= table.viewport().height()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", SCREENS)
 def test_the_tabs_of_the_drawer_have_one_readable_height(person: Person, size) -> None:
     person.window.resize(*size)

@@ -155,6 +155,7 @@ def test_a_stage_without_the_other_servers_draws_only_s1() -> None:
         assert [sign.id for sign in Recorder(moment, LIGHT).diagram.servers] == [1]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("servers", range(3, 10))
 def test_no_text_covers_anything_and_each_token_lies_on_its_lane(servers: int) -> None:
     tokens = 0
@@ -167,6 +168,7 @@ def test_no_text_covers_anything_and_each_token_lies_on_its_lane(servers: int) -
     assert tokens
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("theme", "least_px"), [(LIGHT, 12), (PROJECTOR, 18)], ids=["light", "projector"]
 )

@@ -146,7 +146,7 @@ def differences(drawn, moment):
     return [*(shown - true)], [*(true - shown)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("run", [with_clock, with_moves, with_sale])
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_stage_draws_the_state_at_random_times(stage, run, part):
@@ -170,7 +170,7 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             assert [*machine_faults(painted, drawn.grid, moment)] == [], moment.count
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("run", [with_snapshots, with_bugs, with_typed_logs, with_recording])
 def test_the_committed_log_has_the_commits_of_the_history_and_never_shrinks(stage, run):
     for seed in range(runs(8, 400)):
@@ -211,13 +211,13 @@ def test_the_check_notices_a_wrong_committed_log(stage):
         assert any(commit_faults(attrs.evolve(drawn, pieces=[*wrong, *others]), end))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_random_runs_use_every_action():
     used = (used_actions(run_of_all_actions(seed)) for seed in SEEDS)
     assert {*ACTIONS}.difference(*used) == set()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_whole_window_works_at_random_times_after_any_actions(stage, shared_window, seed):
@@ -241,7 +241,7 @@ def test_the_whole_window_works_at_random_times_after_any_actions(stage, shared_
         show_everything(window, moment, random)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", SEEDS[2:4])
 def test_a_run_with_any_actions_can_be_shared_as_a_page(qapp, tmp_path, seed):
     session = run_of_all_actions(seed)
@@ -290,7 +290,7 @@ def change_tiles(drawn, change):
     return attrs.evolve(drawn, pieces=[*others, *change((*filter(is_tile, drawn.pieces),))])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("run", [with_clock, with_moves])
 @pytest.mark.parametrize("spoil", [change_tokens, change_servers, change_tiles])
 @pytest.mark.parametrize(
@@ -310,7 +310,7 @@ def test_the_check_notices_a_missing_or_added_shape(stage, run, spoil, change):
     assert differences(spoil(drawn, change), moment) != ([], [])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [(694, 395), (1015, 440), (1510, 675)])
 @pytest.mark.parametrize("servers", [3, 5, 9, 0])
 def test_at_a_random_pause_no_text_is_small_or_covered(stage, size, servers):

@@ -96,7 +96,7 @@ def test_the_key_of_a_hidden_move_says_why_it_does_nothing(shared_window, permis
     assert permissions.obstacle("crash") in person.status
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_search_takes_an_offer_that_has_no_command(shared_window, qtbot):
     person = shared_window.open(board(WRITTEN))
     person.click_server(2)

@@ -229,6 +229,7 @@ def slides_of(plan: bytes, folder: Path | None = None) -> list[PreparedSlide]:
     ]
 
 
+@pytest.mark.long
 def test_the_lessons_ask_without_conclusions() -> None:
     found = [
         conclusion for file in shipped_lessons() for conclusion in lesson_conclusions(file.lesson)
@@ -236,12 +237,14 @@ def test_the_lessons_ask_without_conclusions() -> None:
     assert not found, "\n".join(map(str, found))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("number", NUMBERS)
 def test_a_final_test_asks_without_conclusions(number: int) -> None:
     for test in (number, 3336 + number, 10_000 + number):
         assert lesson_conclusions(read_file(final_test_source(test))) == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("number", NUMBERS)
 def test_rounds_ask_without_conclusions(number: int) -> None:
     steps = [
@@ -253,6 +256,7 @@ def test_rounds_ask_without_conclusions(number: int) -> None:
     assert lesson_conclusions(decode_lesson(text.encode(), "")) == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("plan", [*PLANS, None], ids=lambda plan: plan.name if plan else "own")
 def test_slides_ask_without_conclusions(plan: Path | None) -> None:
     found = []
@@ -339,6 +343,7 @@ def test_a_commit_changes_no_piece_or_word_of_the_cards_during_a_question(entrie
     assert card_words(committed) == card_words(waiting)
 
 
+@pytest.mark.long
 def test_a_commit_changes_no_pixel_or_word_of_a_question_in_a_handout() -> None:
     moments = with_and_without_commit()
     assert len({picture_html(asking(moment)) for moment in moments}) == 1

@@ -22,7 +22,7 @@ from raftviz.ui.stage.model.cards.offers import BoardCommand
 from tests.core.sim.whiteboards import WRITTEN, board
 from tests.ui.teaching.lessons.student import Student
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 IS_CAMPAIGN = settings().max_examples == settings.get_profile("campaign").max_examples
 SEEDS, TURNS = (range(20), 100) if IS_CAMPAIGN else (range(1), 30)

@@ -117,6 +117,7 @@ def test_a_shipped_figure_keeps_its_grid(plan: Path):
     assert len(grids) == 1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "plan", sorted({*LESSONS.glob("*.plan.md")} - {*FIGURES}), ids=lambda path: path.name
 )

@@ -24,7 +24,7 @@ def person(shared_window):
     user.window.layouts.choose("explore")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("layout", ["explore", "lesson", "presenter"])
 @pytest.mark.parametrize(
     ("size", "scale"), [((1280, 720), 1.0), ((1280, 720), 1.5), ((1024, 768), 1.0)]

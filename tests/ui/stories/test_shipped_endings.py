@@ -75,6 +75,7 @@ def test_two_leaders_play_on_until_both_have_sold_a_seat(endings, name):
     assert sold == [2, 1]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("width", [300, 420])
 def test_two_tickets_for_one_seat_have_wide_columns_in_a_narrow_ending(endings, width):
     table = endings[DOUBLE_SALES[1]][0].table

@@ -75,7 +75,7 @@ def causes(world: World, reason: Reason) -> list[str]:
     return [event_id(world.branch[link.event]) for link in found if link.event >= 0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("reads", READS)
 def test_every_event_and_message_can_be_explained(reads: str) -> None:
     world = eventful(reads)

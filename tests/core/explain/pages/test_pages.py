@@ -238,7 +238,7 @@ class TestRecordings:
         assert page is not None
         assert [link.target for link in page.causes] == [None]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("seed", range(4))
     def test_a_recorded_session_has_the_same_pages(self, seed: int) -> None:
         history = run_random(seed, 30).history

@@ -115,7 +115,7 @@ def test_in_a_lesson_with_a_seed_the_student_acts_later_in_each_run() -> None:
     assert check_lesson(reader, {"test"}, runs=2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("task", "warnings"),
     [

@@ -35,7 +35,7 @@ def test_a_lesson_begins_with_the_servers_of_the_run(name: str) -> None:
     assert [host.server for host in after] == [host.server for host in before]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", RUNS)
 def test_a_lesson_from_a_run_has_no_errors_and_no_warnings(name: str, tmp_path: Path) -> None:
     path = tmp_path / "mine.md"

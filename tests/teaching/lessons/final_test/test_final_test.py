@@ -47,12 +47,12 @@ def test_the_final_test_can_be_opened_by_its_name() -> None:
     assert find_lesson("final-test-12") == final_test_source(NUMBER)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_lesson_checker_finds_no_errors_with_other_random_numbers() -> None:
     assert check_file(final_test_source(NUMBER), names_of(all_lessons())) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_new_test_has_three_rounds_that_the_lesson_checker_accepts() -> None:
     source = final_test_source(NEW_TESTS[NUMBER])
     assert read_bytes(source).decode().count("{decide}") == 3

@@ -82,7 +82,7 @@ def test_a_wrong_link_is_refused(link):
         read_link(link)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("link", "place", "edition"),
     [
@@ -115,7 +115,7 @@ def test_rounds_are_graded_by_their_first_answers(skill, points):
     assert (item.parts, item.points, item.fault) == (3, points, "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("skill", "points"), [(1, 12), (0, 0)])
 def test_all_kinds_of_puzzles_are_graded(skill, points):
     text = (
@@ -125,7 +125,7 @@ def test_all_kinds_of_puzzles_are_graded(skill, points):
     assert (item.points, item.fault) == (points, "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("skill", "points"), [(1, 10), (0, 0)])
 def test_the_further_topics_are_graded_beside_a_core_topic(skill, points, monkeypatch):
     monkeypatch.setattr(quiz_pool, "POOL_SIZE", 1)
@@ -140,7 +140,7 @@ def test_an_untouched_test_has_the_chosen_number_of_questions():
     assert score(assignment(PRACTICE), made).items[0].parts == 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_practice", [True, False])
 @pytest.mark.parametrize(
     ("topic", "chapters"),

@@ -52,7 +52,7 @@ def play(text: bytes) -> None:
         run.go(1)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("first", range(0, 120, 30))
 def test_a_damaged_lesson_is_rejected_or_played(first: int) -> None:
     messages = []

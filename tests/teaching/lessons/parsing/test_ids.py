@@ -24,7 +24,7 @@ def test_an_id_consists_of_the_words_of_the_title(text: str, id_: str) -> None:
     assert id_from(text) == id_
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(st.text(min_size=1))
 def test_the_id_of_any_title_is_valid(text: str) -> None:
     assert id_from(id_from(text)) == id_from(text) != ""

@@ -281,7 +281,7 @@ def work_to_read(text: str) -> int:
     return work_of(read)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("start", "repeated", "end"), LONG_LINES.values(), ids=LONG_LINES)
 def test_the_work_grows_linearly_with_the_length_of_a_line(
     start: str, repeated: str, end: str

@@ -53,7 +53,7 @@ def shown(folder: Path, *names: str) -> Lesson:
     return with_pictures(read_lesson(f"{HEAD}\n# A step\n\n{prose}\n", "x", os.fspath(folder)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "data", "kind"),
     [("a.png", image("PNG"), "png"), ("a.jpg", image("JPG"), "jpeg"), ("a.svg", svg(), "png")],
@@ -135,7 +135,7 @@ SLOW = svg(
 """An SVG picture with only one element that takes minutes to paint."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_svg_picture_that_is_slow_to_paint_is_reported_with_its_line(tmp_path: Path) -> None:
     (tmp_path / "a.svg").write_text(svg())
     (tmp_path / "b.svg").write_text(SLOW)
@@ -144,7 +144,7 @@ def test_an_svg_picture_that_is_slow_to_paint_is_reported_with_its_line(tmp_path
     assert refused.value.line == 12
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "drawing",
     [svg("<g id='a'><use href='#a'/></g>"), svg("<g opacity='0.5'>" * 9_000 + "</g>" * 9_000)],

@@ -25,7 +25,7 @@ def test_a_folded_line_has_no_markup():
     assert folded_line(step.blocks) == "S1 leads. It waits."
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("found", shipped_lessons(), ids=lambda found: found.name)
 def test_a_shipped_step_needs_continue_at_most_once(found):

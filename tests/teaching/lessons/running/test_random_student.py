@@ -22,6 +22,7 @@ def test_a_detour_costs_the_next_verdict_unless_it_ends(ends_detours, faults):
     assert student.play(steps=2) == faults
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("found", shipped_lessons()[: runs(4, None)], ids=lambda found: found.name)
 def test_the_random_student_finishes_a_lesson(found):

@@ -48,6 +48,7 @@ def test_no_position_of_a_solution_is_lost(lesson, monkeypatch):
     assert result_after(run).state == "won"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("servers", [*combinations(range(1, 6), 3)], ids=str)
 def test_the_result_comes_only_after_the_run_has_gone_on(servers):
     run = LessonRun(read_file(find_lesson("repair")))

@@ -62,7 +62,7 @@ def story_for(*changes: str) -> HarmStory:
     return told.story
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("typed", "servers", "kind"), MUST_FIND)
 def test_an_unsafe_change_has_a_short_story_that_ends_with_its_harm(typed, servers, kind):
     story = story_for(*checked_changes(typed.split("; ")))
@@ -71,7 +71,7 @@ def test_an_unsafe_change_has_a_short_story_that_ends_with_its_harm(typed, serve
     assert len(story.moves) <= 14
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_raft_itself_does_no_harm():
     limits = result_of(find_harm(()))
     assert isinstance(limits, SearchLimits)

@@ -92,7 +92,7 @@ def test_hints_lead_from_a_position_of_the_user_to_harm(moves):
     assert level.standing(session.moment, session.violations) is Standing.SOLVED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_hints_solve_each_level_of_the_catalogue_in_our_number_of_moves():
     standings = {}
     for verdict in stored_stories():

@@ -77,7 +77,7 @@ def test_a_combination_needs_a_proof_for_each_change():
     assert not only_refuses_more(["wins: votes == servers", "commit_any_term"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_proof_agrees_with_all_small_values():
     proven = [
         variant_named(change).condition for change in mutations() if only_refuses_more([change])
@@ -93,7 +93,7 @@ def test_each_proof_agrees_with_all_small_values():
         assert [c.text for c in proven if c.rule == name and any(map(c.holds, refused))] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_mutation_with_a_proof_shows_harm_in_the_random_search():
     proven = [change for change in mutations() if only_refuses_more([change])]
     harmful = [c for n, c in enumerate(proven) if shows_harm(c, range(2 * n, 2 * n + 2))]

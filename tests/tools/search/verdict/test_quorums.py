@@ -30,7 +30,7 @@ def groups_that_satisfy(change: str, servers: int) -> list[set[int]]:
     return [{*group} for group in groups if holds((len(group), servers, 4, 4, 4))]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("servers", range(1, 8))
 def test_the_arithmetic_agrees_with_all_sets_of_servers(servers: int) -> None:
     for changes in (rules(*pair) for pair in product(COUNTS, repeat=2)):
@@ -40,7 +40,7 @@ def test_the_arithmetic_agrees_with_all_sets_of_servers(servers: int) -> None:
         assert proven_quorums(changes, servers).are_safe == all_meet, changes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("servers", [*range(2, 8), 15])
 def test_each_unsafe_pair_of_counts_has_a_story_that_replays_to_its_harm(servers: int) -> None:
     for votes, copies in product(range(1, servers + 1), repeat=2):

@@ -25,7 +25,7 @@ def test_each_alternative_has_its_verdict_at_once() -> None:
     assert [change for change, verdict in STORED.items() if verdict is None] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("change", [change for change in CHANGES if not needs_long_search(change)])
 def test_a_stored_verdict_is_the_same_if_it_is_calculated_again(change: str) -> None:
     assert calculated_again(change, searches=False) == STORED[change]

@@ -10,7 +10,7 @@ from raftviz.tools.search.verdict.stuck_search import find_stuck
 NO_LEADER, NO_COMMIT, PANIC = "no server wins", "never gets", "stops with an error"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("change", "servers", "ending"),
     [
@@ -34,7 +34,7 @@ def test_a_cluster_is_stuck_after_moves_after_which_raft_continues(change, serve
     assert len(told.story.moves) <= 14
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("changes", [(), ("heartbeats_one_by_one",)])
 def test_a_cluster_that_commits_when_the_clock_runs_is_not_stuck(changes):
     assert isinstance(result_of(find_stuck(changes)), SearchLimits)

@@ -23,7 +23,7 @@ def in_every_order(kinds: list[str]) -> list[str]:
     return [*order, kinds[0]]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot, clone, tmp_path):
     person = shared_window.open(Session.of_settings(Settings()))
     window, standard = person.window, {"S1", "S2", "S3"}

@@ -25,6 +25,7 @@ def person(qtbot: QtBot) -> Iterator[Person]:
         yield opened
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", DAMAGED)
 def test_a_dialog_names_a_damaged_file_that_was_dropped_on_the_home_page(
     person: Person, tmp_path: Path, name: str

@@ -326,7 +326,7 @@ class TestKeepingTheLastSession:
         QTest.mouseClick(dialog.presets[3], Qt.MouseButton.LeftButton)
         person.return_to_window()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("replace", [open_lesson, open_file, create_cluster])
     def test_the_last_session_can_be_opened_again_from_recent(
         self,
@@ -778,7 +778,7 @@ class TestCopies:
             assert process.stdout.readline() == "copied\n"
             process.kill()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_what_was_done_before_kill_9_is_restored(
         self, person: Person, qtbot: QtBot, tmp_path: Path, clone: Path
     ) -> None:

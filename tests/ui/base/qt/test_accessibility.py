@@ -308,7 +308,7 @@ def unreachable(person: Person) -> list[str]:
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_all_controls_in_all_panels_have_names_and_are_reachable_by_keyboard(
     qtbot: QtBot, session: Session
 ) -> None:

@@ -30,7 +30,7 @@ def reasons_of(person: Person) -> QLabel:
     return explanation(person).label
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("theme", [DARK, LIGHT])
 def test_links_in_an_explanation_follow_the_theme(person: Person, theme: Theme) -> None:
     before = LIGHT if theme is DARK else DARK

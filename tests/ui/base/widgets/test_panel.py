@@ -44,7 +44,7 @@ class Watch(QObject):
         return False
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_panels_open_inside_the_window(person: Person) -> None:
     application, watch = QApplication.instance(), Watch()
     assert application is not None
@@ -63,7 +63,7 @@ def test_panels_open_inside_the_window(person: Person) -> None:
     application.removeEventFilter(watch)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_panels_can_be_painted_in_every_theme(person: Person) -> None:
     person.session.advance_to(ms(500))
     for panel in LATER:
@@ -115,7 +115,7 @@ def test_a_panel_behind_another_tab_is_not_updated(qtbot: QtBot) -> None:
     assert told == ["theme", "session", "session"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_first_frame_is_painted_without_importing_the_libraries_of_panels(clone: Path) -> None:
     """Use a separate process, because other tests may have imported the libraries."""
     code = (
@@ -132,7 +132,7 @@ def test_the_first_frame_is_painted_without_importing_the_libraries_of_panels(cl
     assert done.stdout.strip() == "[]"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_panels_show_every_event_of_a_recording(qtbot: QtBot) -> None:
     session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
     with open_window(qtbot, session) as person:

@@ -218,7 +218,7 @@ OF_DIALOGS = {
 """The places of dialogs, by the id of the command that opens the dialog."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_panel_interprets_text_as_html(person: Person) -> None:
     assert person.window.context.panel_widgets.keys() >= OF_PANELS.keys()
     for name in person.window.context.panel_widgets:
@@ -247,7 +247,7 @@ def test_the_request_field_does_not_interpret_text_as_html(person: Person) -> No
     assert_plain(*ALWAYS, "label in RequestField")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
     window, opened = person.window, set()
     # On Windows, no folder has such a name, but the settings can still contain it.
@@ -287,7 +287,7 @@ def test_no_comparison_interprets_text_as_html(person: Person) -> None:
     assert_plain(*ALWAYS, *steps, *panes)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_lesson_interprets_text_as_html(person: Person) -> None:
     window = person.window
     assert window.lessons.open("mine")
@@ -331,7 +331,7 @@ def test_a_page_loads_no_image_from_a_file(
         qtbot.addWidget(shown)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_lesson_editor_does_not_interpret_text_as_html(person: Person) -> None:
     person.window.lessons.open("mine")
     person.window.command_actions[REPLACES_SESSION].trigger()

@@ -169,7 +169,7 @@ def test_the_panel_shows_the_progress_until_the_user_cancels(student: Student) -
     assert not bar.isVisible()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_finding_has_its_sentence_its_rule_and_its_section(student: Student) -> None:
     student.check(faults())
     finding = faults().findings[0]

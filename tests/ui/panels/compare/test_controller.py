@@ -108,7 +108,7 @@ def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch
 
 
 class TestKeyboard:
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_missing_commit_is_traced_back_to_the_dropped_response(self, person: Person) -> None:
         doomed = request_with_one_follower(person)
         go_on_and_rewind(person)
@@ -193,7 +193,7 @@ class TestKeyboard:
         person.press("Shift+I")
         assert beside(person).passed_differences == 5
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_steps_and_playback_apply_to_both_sides(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)

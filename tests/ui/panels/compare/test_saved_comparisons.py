@@ -43,7 +43,7 @@ def open_shipped(person: Person, name: str) -> None:
     person.window.opener.open_path(str(shipped_scenarios()[name]))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> None:
     open_shipped(person, name)
@@ -54,7 +54,7 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
     assert not person.session.playback.playing
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_shipped(person, name)

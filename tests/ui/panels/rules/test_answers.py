@@ -47,6 +47,7 @@ def show(view, monkeypatch):
     return show_verdict
 
 
+@pytest.mark.long
 def test_each_answer_has_its_own_headline_and_reason(view, show):
     verdict = show("even_majority")
     shown = [(it.headline.text(), it.reason.text()) for it in view.card.answers if it.isVisible()]
@@ -76,6 +77,7 @@ def test_a_size_has_a_mark_its_crashes_and_a_name(view):
     )
 
 
+@pytest.mark.long
 def test_five_servers_elect_with_four_and_commit_with_two(person, view, ask):
     choose(person, TWO_COPIES)
     write(person, "wins", "votes >= 4")

@@ -68,6 +68,7 @@ def test_harm_solves_the_level_and_gets_a_tick(person, game):
     assert RuleGame(person.window.context).is_solved(["no_log_check"])
 
 
+@pytest.mark.long
 def test_the_page_ticks_the_chosen_rule_when_it_is_solved(person, game):
     (button,) = clause_of(person, "no_log_check").buttons
     assert not button.words.endswith("✓")
@@ -77,6 +78,7 @@ def test_the_page_ticks_the_chosen_rule_when_it_is_solved(person, game):
     assert button.words.endswith("✓")
 
 
+@pytest.mark.long
 def test_closing_beside_raft_returns_to_the_page(person):
     RuleGame(person.window.context).beside_raft(unsafe().basic)
     person.press("Esc")
@@ -122,6 +124,7 @@ def notes(person):
     return [pane.note.toolTip() for pane in person.window.compare.view.panes.values()]
 
 
+@pytest.mark.long
 def test_beside_raft_a_step_is_one_move_on_both_sides(person):
     RuleGame(person.window.context).beside_raft(unsafe().basic)
     for _ in range(3):
@@ -131,6 +134,7 @@ def test_beside_raft_a_step_is_one_move_on_both_sides(person):
     assert person.window.compare.view.summary.text().endswith("their results are the same.")
 
 
+@pytest.mark.long
 def test_beside_raft_only_the_changed_rule_does_harm(person):
     RuleGame(person.window.context).beside_raft(unsafe().basic)
     for _ in range(7):

@@ -32,6 +32,7 @@ def open_lesson(person: Person, folder: Path, blocks: str = "") -> None:
     assert person.window.lessons.open(str(folder / "votes.md"))
 
 
+@pytest.mark.long
 def test_a_change_is_a_side_trip(person: Person, tmp_path: Path) -> None:
     open_lesson(person, tmp_path)
     session = person.session

@@ -56,7 +56,7 @@ def test_an_option_that_cannot_change_in_a_run_is_named():
     assert "pipelining" in options_text(("count_next_index",), run_with().moment, None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_open_run_gets_the_option_and_says_so(person):
     choose(person, "read_unconfirmed")
     click(page(person).buttons.apply)

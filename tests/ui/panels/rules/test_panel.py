@@ -68,7 +68,7 @@ def buttons(person: Person) -> list[str]:
 
 
 class TestChoosing:
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_without_a_change_the_page_says_what_to_do(self, person: Person) -> None:
         assert panel.EMPTY in verdict_text(page(person))
         assert buttons(person) == []
@@ -181,7 +181,7 @@ class TestChoosing:
         moment = SimpleNamespace(named_variants=("their_own", "wins: their votes", UNSAFE))
         assert changes_of(moment, None) == (UNSAFE,)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_every_alternative_has_a_description_and_its_story_has_pictures(self, qtbot) -> None:
         qtbot.addWidget(view := StoryView())
         for change in CHANGES:
@@ -193,7 +193,7 @@ class TestChoosing:
 
 
 class TestConditions:
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.usefixtures("judged")
     def test_the_field_begins_with_rafts_condition_and_lists_its_names(self, shared_window) -> None:
         person = shared_window.open(Session.of_settings(Settings()), new_panel="rules")
@@ -269,7 +269,7 @@ class TestStory:
         assert buttons(person) == ["Run a cluster with this rule"]
         assert judged
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_moves_play_on_the_stage_up_to_the_harm(self, person: Person) -> None:
         choose(person, UNSAFE)
         click(page(person).buttons.play)

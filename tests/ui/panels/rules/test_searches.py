@@ -79,7 +79,7 @@ def found() -> SearchFinding:
         return finding
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_one_click_starts_a_random_search_that_can_be_stopped(person, fake_search) -> None:
     click(page(person).random_link)
     (request,) = fake_search.requests
@@ -185,7 +185,7 @@ def test_a_counterexample_opens_at_its_start_in_a_comparison(person, fake_search
     assert (person.session.count, person.session.branch.name) == (0, BROKEN)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_user_finds_a_bug_and_compares_it_with_the_correct_rule(person, qtbot: QtBot) -> None:
     page(person).look_at(SENT_IS_STORED)
     click(page(person).random_link)

@@ -77,6 +77,7 @@ def test_a_cannot_shows_who_refuses(person):
     assert notes(person) == ["✗ would refuse", "cannot win", "✗ would refuse"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("link", "end"), [("lose:1", "13 1 13"), ("origin:0", "12 1 13")])
 def test_show_me_plays_to_its_end_and_leads_back(person, link, end):
     asked = person.session.cursor
@@ -148,6 +149,7 @@ def test_a_whiteboard_shows_its_position_without_marks_in_the_rows(shared_window
     assert "can win" not in str(notes(person))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("index", "holders", "word"), [(1, "S1, S2 and S3", "no"), (2, "S1", "yes")]
 )
@@ -157,6 +159,7 @@ def test_an_entry_says_who_has_it_and_whether_it_can_be_lost(person, index, hold
     assert panel(person).loss.isVisible() == (word == "yes")
 
 
+@pytest.mark.long
 def test_show_me_loses_the_selected_entry_and_offers_the_way_back(person):
     person.window.controller.select(PickedEntry(1, 2, 2))
     panel(person).loss.click()
@@ -187,6 +190,7 @@ def test_an_example_can_become_a_branch_of_the_run(person):
     assert (home.branch.name, logs(home)) == ("lose entry 2 of term 2", "13 1 13")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("link", ["commit:1", "origin:0"])
 def test_the_user_can_continue_an_example_with_other_moves(person, link):
     panel(person).follow_link(link)
@@ -195,6 +199,7 @@ def test_the_user_can_continue_an_example_with_other_moves(person, link):
     assert not person.session.moment.state.hosts[2].is_up
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_continued", [False, True])
 def test_esc_leads_from_the_origin_back_to_the_position(person, is_continued):
     home = person.session
@@ -215,6 +220,7 @@ def test_an_example_leads_back_to_the_answers_with_the_clock(shared_window, qtbo
     qtbot.waitUntil(lambda: verdicts(person)[:1] == ["Yes"])
 
 
+@pytest.mark.long
 def test_the_way_back_does_not_lead_to_a_deleted_branch(person):
     person.session.open_branch("asked")
     panel(person).follow_link("lose:1")

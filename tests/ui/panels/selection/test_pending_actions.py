@@ -67,6 +67,7 @@ def assert_split(person: Person) -> None:
     assert not person.session.violations
 
 
+@pytest.mark.long
 def test_a_vote_can_be_split_with_buttons(person: Person) -> None:
     def pick(act: str) -> None:
         person.window.controller.select(owner(person, act))
@@ -76,6 +77,7 @@ def test_a_vote_can_be_split_with_buttons(person: Person) -> None:
     assert_split(person)
 
 
+@pytest.mark.long
 def test_a_vote_can_be_split_with_two_keys(person: Person) -> None:
     def pick(act: str) -> None:
         for _ in pending_events(person.state):

@@ -49,6 +49,7 @@ def with_deposed_leader(*, has_clock: bool) -> Session:
     return session
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("has_clock", [True, False])
 @pytest.mark.parametrize("method", ["local", "index"])
 def test_a_deposed_leader_does_harm_only_if_it_answers_at_once(

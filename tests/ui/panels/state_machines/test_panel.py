@@ -116,7 +116,7 @@ def test_client_sessions_are_shown_on_request(person: Person) -> None:
     assert "session C1" not in heads(person)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_table_is_not_updated_while_no_entry_is_applied(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -154,7 +154,7 @@ def test_state_machines_have_accessible_names(person: Person) -> None:
     assert str(cell(person, 1, "applied", Qt.ItemDataRole.AccessibleTextRole)).startswith("S1, ")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("width", range(200, 700, 70))
 def test_the_edge_of_the_table_cuts_no_column(person: Person, width: int) -> None:
     person.press("F3")

@@ -72,6 +72,7 @@ def test_only_what_the_present_sentence_names_has_an_outline():
     assert outlines
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", ["slider", "playback", "step", "action"])
 def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
     person, random = shared_window.open(long_run()), Random(way)

@@ -44,6 +44,7 @@ def test_a_candidate_can_ask_after_its_rival_has_won(person):
     assert shown(person).count("The vote request of S1 reaches S2") == 1
 
 
+@pytest.mark.long
 def test_an_outdated_leader_can_copy(person):
     elections = Elect(1), ReachVoters(1, (2,)), Elect(2), ReachVoters(2, (3,))
     bookings = "Ann books at S1", "Bob books at S2", "S2 copies Bob's booking to S3"
@@ -51,6 +52,7 @@ def test_an_outdated_leader_can_copy(person):
     assert "S1 copies Ann's booking to S3" in shown(person)
 
 
+@pytest.mark.long
 def test_a_click_on_the_plus_books_while_the_election_still_plays(person):
     play(person, "a-majority-is-enough", Elect(1))
     thing(person, "The vote request of S1 reaches S2 and S3").press()

@@ -31,7 +31,7 @@ def click_on_card(person, number, label):
     person.wait(12, frames=50)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_in_part_c_the_leader_knows_of_three_copies_and_does_not_commit(shared_window):
     person = shared_window.open(board())
     person.window.command_actions["new-whiteboard"].trigger()

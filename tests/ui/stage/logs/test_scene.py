@@ -95,7 +95,7 @@ def check_picture(moment, table, room):
         assert (tile.look.commit == "known") == (knows and table.has_commits)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("qapp")
 @pytest.mark.parametrize("servers", range(3, 10))
 def test_no_texts_overlap_the_tiles_are_exact_and_no_conflict_is_folded(servers):

@@ -14,7 +14,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.members import wanted_voters_at
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, click_with_mishap, middle
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 VERDICTS = Path(__file__).parents[4] / "assets" / "verdicts.json"
 

@@ -174,7 +174,7 @@ def test_all_rows_fit_and_fill_most_of_the_height_unless_they_have_their_full_si
     assert min(0.8 * room.height, full_size) <= places.bottom - places.top <= room.height
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(8))
 def test_each_event_of_random_moves_has_a_sentence_no_harm_and_only_possible_offers(seed):
     session = random_session(seed)

@@ -145,6 +145,7 @@ def test_the_home_page_opens_an_empty_whiteboard(shared_window):
     assert person.session.is_on_whiteboard
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("panel", ["inspector", *(row.id for row in PANELS if row.shows_run)])
 def test_each_panel_follows_random_moves(shared_window, shared_plots, panel):
     person = shared_window.open(random_session(9, moves=25))

@@ -89,7 +89,7 @@ def test_conditions_agree_with_the_labels(actions, fact, server, expected):
     assert fact(world, world.hosts[server]) is expected
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_label_is_false_in_random_runs():
     for seed in range(runs(300, 5000)):
         scenario = random_run(seed)

@@ -46,7 +46,7 @@ def moments_of_two_branches(servers: int, secrecy: Secrecy) -> list[Moment]:
     return [attrs.evolve(moment, secrecy=secrecy) for moment in moments]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("servers", "secrecy"), [(3, FULL), (4, BASIC), (5, NORMAL), (6, FULL)])
 def test_the_previous_state_never_changes_the_result(servers: int, secrecy: Secrecy) -> None:
     moments = moments_of_two_branches(servers, secrecy)

@@ -46,7 +46,7 @@ def played(qtbot: QtBot, show_frame: Callable[[Person], None]) -> str:
         return trace_hash(session.history)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_slow_frames_do_not_change_the_trace(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
     def show_quick_frame(person: Person) -> None:
         person.clock.now_s += QUICK_S

@@ -30,7 +30,7 @@ def test_each_button_has_room_for_its_text_in_a_small_window(person: Person, sca
         assert button.visibleRegion().boundingRect() == button.rect(), button.text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_buttons_stay_where_they_are(person: Person) -> None:
     def places() -> list[tuple[QPoint, bool]]:
         return [(b.mapTo(person.window, QPoint()), b.isVisible()) for b in buttons(person)]
@@ -64,7 +64,7 @@ def test_the_search_field_opens_the_search(person: Person) -> None:
     assert person.window.findChild(CommandPalette).isVisible()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("page", ["rules", "try-a-setting", "glossary"])
 def test_the_actions_are_hidden_while_a_page_covers_the_cluster(person: Person, page: str) -> None:
     def places() -> dict[QToolButton, QPoint]:

@@ -30,11 +30,13 @@ def check(pictures):
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("first", range(0, runs(500, 3000), 100))
 def test_each_resting_picture_of_a_round_shows_its_point(first):
     check(seen for number in range(first, first + 100) for seen in pictures_of_round(number))
 
 
+@pytest.mark.long
 def test_each_resting_picture_of_a_round_beyond_figure_2_shows_its_point():
     numbers = range(runs(132, 800))
     check(seen for number in numbers for seen in pictures_of_round(number, topics=FURTHER_TOPICS))
@@ -51,6 +53,7 @@ def pictures_on_the_ring(number):
     return pictures_of_round(number, partial(round_of_test, 1), as_stored_test, topics)
 
 
+@pytest.mark.long
 def test_each_resting_picture_of_a_round_in_a_stored_test_shows_its_point():
     check(seen for number in range(runs(44, 500)) for seen in pictures_on_the_ring(number))
 

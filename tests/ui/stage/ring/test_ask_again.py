@@ -45,6 +45,7 @@ def test_the_lost_result_has_a_cross(person):
     assert person.window.canvas.picture.loss
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", ["ring", "selection"])
 def test_a_passenger_who_asks_a_new_leader_keeps_one_seat(person, place):
     play(person, "crash S1", "elect S2 with S3")
@@ -80,6 +81,7 @@ def test_the_button_stands_inside_its_client(person):
     assert QRectF(*client.box).contains(QRectF(button.geometry()))
 
 
+@pytest.mark.long
 def test_the_buttons_of_close_neighbors_stand_in_one_row(person):
     names = enumerate(("Cy", "Dan", "Eve", "Fay", "Gus"), 2)
     play(person, *[f"request book {name} to S1 from C{at}" for at, name in names], "crash S1")

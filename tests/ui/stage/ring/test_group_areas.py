@@ -40,7 +40,7 @@ def painted(figure):
     return QPainterPathStroker(qt_pen(figure.stroke)).createStroke(path) if figure.stroke else path
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("qapp")
 @pytest.mark.parametrize("has_sides", [False, True])
 @pytest.mark.parametrize("count", [3, 4, 5, 7, 9])
@@ -54,7 +54,7 @@ def test_an_area_touches_exactly_its_members(count, has_sides):
                 assert area.intersects(disc) == (server in group.servers)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("has_sides", [False, True])
 @pytest.mark.parametrize("count", [3, 4, 5, 7, 9])
 def test_all_three_names_have_places_of_their_own(count, has_sides):

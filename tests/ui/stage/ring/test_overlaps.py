@@ -17,7 +17,7 @@ RING = 382, 551
 """The size of the ring in a window of 1366×768."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", [1, 3])
 def test_in_the_pauses_of_a_long_run_only_lines_pass_behind_tallies(seed):
     rings = (cluster_picture(still_frame(moment), RING) for moment in pauses(seed, 30))

@@ -131,7 +131,7 @@ def test_the_shortcuts_send_at_once_and_do_not_start_playback(person: Person, ke
     assert not person.session.playback.playing
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", [1, 2, 4])
 def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
     shared_window, seed

@@ -601,7 +601,7 @@ def test_the_ring_of_servers_fills_the_height_of_a_wide_diagram(
     assert bottom - top > 0.85 * (plan.footer.y - plan.clients[-1].at(0, 1)[1] - 10)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (460.0, 320.0)])
 @pytest.mark.parametrize("servers", [1, 2, 3, 5, 7, 9])
 def test_no_client_covers_a_server_or_another_client(

@@ -128,7 +128,7 @@ def test_a_name_keeps_its_slot():
         assert old.label != new.label or new.names[: len(old.names)] == old.names
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [RING, SMALL_RING, (396.0, 300.0), (590.0, 800.0)])
 @pytest.mark.parametrize("fault", ["heal", "partition S1", "partition S2 S3"])
 @pytest.mark.parametrize("servers", [3, 4, 5, 6, 7, 9])
@@ -138,7 +138,7 @@ def test_all_servers_have_room_for_a_tally_at_once(servers, fault, size):
     assert (len(ring.tallies), [*covered_by_tallies(ring)]) == (servers, [])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("leader", ["S1", "S2", "S3", "S4", "S5"])
 def test_the_tokens_of_a_leader_keep_clear_of_its_tally(leader):
     script = f"cluster 5; timeout {leader}; run 70ms; request x=1 to {leader}; run 50ms"
@@ -179,7 +179,7 @@ def test_a_screen_reader_gets_the_names_with_the_card():
     assert state.tallies[0].words in str(row_words(state, logs_table(state).rows[0]))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("start", ["cluster 5; timeout S1", "cluster 5 pre_vote=on"])
 def test_the_tokens_of_rivals_keep_clear_of_all_tallies(start):
     script = f"{start}; timeout S2; timeout S5; run 20ms"

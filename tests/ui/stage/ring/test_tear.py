@@ -93,7 +93,7 @@ def test_the_proposed_sides_are_neighbors_on_the_ring():
     assert PlannedPartition.of_network(after().network, (1, 3, 2, 4, 5), 2).first == {2, 4}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [RING, (240.0, 395.0), (780.0, 267.0)])
 @pytest.mark.parametrize("count", [2, 3, 4, 5, 7, 9, 25])
 def test_no_tear_touches_a_server(count, size):
@@ -104,7 +104,7 @@ def test_no_tear_touches_a_server(count, size):
             assert all(tear.distance(*plan.center(server)) > plan.radius for tear in area.tears)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("count", [2, 3, 4, 5, 6, 7])
 def test_each_side_has_its_words_and_contains_its_lanes(count):
     for groups in random_groups(count, 3):

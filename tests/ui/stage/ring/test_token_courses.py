@@ -52,7 +52,7 @@ def places(picture):
     return {sign.id: (sign.x, sign.y) for sign in picture.messages}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [RING, (240.0, 395.0)])
 @pytest.mark.parametrize("run", [contested, with_faults])
 @pytest.mark.parametrize("up_to_seven", [False, True])
@@ -70,7 +70,7 @@ def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_on_a_whole_network(
     assert sum(overlaps) <= 0.02 * len(overlaps)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("start", ["", "requests every 9ms", "partition S1 S2"])
 def test_the_places_do_not_depend_on_the_way_to_a_moment(start):
     actions = "timeout S1\ntimeout S3\nrun 2ms\nhold RequestVote S1 -> S2\ntimeout S4\nrun 400ms"
@@ -101,7 +101,7 @@ def test_pausing_moves_no_token():
         assert scene.picture(frame, RING).messages == playing.messages
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("start", ["", "server S2 term=3", "partition S1 S2", "requests every 9ms"])
 @pytest.mark.parametrize("direction", [1, -1])
 def test_no_token_jumps_while_it_flies(start, direction):

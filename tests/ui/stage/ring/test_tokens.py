@@ -181,7 +181,7 @@ def test_a_click_on_the_edge_of_a_token_selects_its_message():
 CROWD = "cluster 7 seed=1\ntimeout S1\ntimeout S5\ntimeout S7\nrun 6ms"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_fields_of_a_selected_message_move_and_cover_nothing():
     seen = played(CROWD).world
     tokens = picture(seen).tokens
@@ -198,7 +198,7 @@ def test_a_token_has_the_same_form_in_a_crowd():
     assert {sign.face for sign in shown_after(CROWD).tokens} == {alone.face}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [(410.0, 520.0), (300.0, 440.0)])
 @pytest.mark.parametrize("servers", [3, 5, 9])
 def test_each_message_is_drawn_and_no_token_covers_a_server(servers, size):

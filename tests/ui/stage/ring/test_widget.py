@@ -77,7 +77,7 @@ def colors(image: QImage) -> set[int]:
 # Displayed state
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("theme", sorted(THEMES))
 @pytest.mark.parametrize("ratio", [1.0, 1.5, 2.0])
 def test_the_diagram_can_be_painted_in_each_theme_and_pixel_ratio(

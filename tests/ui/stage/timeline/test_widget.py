@@ -445,7 +445,7 @@ def largest_difference(left: QImage, other: QImage) -> int:
     return int(np.abs(first - second).max())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_scrolled_chart_equals_a_newly_painted_one(qtbot: QtBot) -> None:
     world = World.at(new_history(Settings(seed=5, requests_us=ms(30), loss=0.05)))
     view = TimelineView()

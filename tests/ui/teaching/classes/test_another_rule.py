@@ -60,7 +60,7 @@ def choose_all(offers: list[WhatIfOffer]) -> Iterator[None]:
         yield from choose_all(following) if following else [None]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_change_is_offered_and_shows_what_its_verdict_says() -> None:
     show, seen = Mock(shown=None), []
     for _ in choose_all(rule_offers(show)):
@@ -85,6 +85,7 @@ def test_each_change_is_offered_and_shows_what_its_verdict_says() -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestOnSlides:
+    @pytest.mark.long
     def test_three_inputs_play_the_harm_and_esc_returns(self, person: Person) -> None:
         show = present(person, CLASS, 2)
         stop = show.stop
@@ -96,12 +97,14 @@ class TestOnSlides:
         person.press("Esc")
         assert show.stop is stop
 
+    @pytest.mark.long
     def test_the_rule_of_a_slide_comes_first(self, person: Person) -> None:
         show = present(person, CLASS, 2)
         for slide, change in {2: "many_votes", 6: TWO_COPIES, 12: "pipeline_unchecked"}.items():
             show.open(slide)
             assert likely_changes(show.shown)[0] == change
 
+    @pytest.mark.long
     def test_an_action_continues_with_the_changed_rule(self, person: Person) -> None:
         show = present(person, "figure-8", 0)
         for change in (LONGEST_LOG, "no_no_op"):
@@ -110,11 +113,13 @@ class TestOnSlides:
             assert not person.session.moment.state.hosts[2].is_up
             assert person.session.moment.named_variants == (change,)
 
+    @pytest.mark.long
     def test_the_key_of_rules_offers_the_changes(self, person: Person) -> None:
         present(person, "figure-8", 0)
         person.press("F2")
         assert SUPPOSITIONS["commit_any_term"] in offered(person.window)[0].text().lower()
 
+    @pytest.mark.long
     def test_the_search_plays_a_change_even_at_an_open_question(self, person: Person) -> None:
         show = present(person, "figure-8", 0, 2)
         press(person, "palette")
@@ -124,6 +129,7 @@ class TestOnSlides:
         palette.line.returnPressed.emit()
         assert show.detours.title.startswith(what_if_question("lease_never_ends"))
 
+    @pytest.mark.long
     def test_an_answer_needs_a_slide_with_a_cluster(self, person: Person) -> None:
         show = present(person, "figure-8", 0)
         while not show.is_at_end:
@@ -132,6 +138,7 @@ class TestOnSlides:
         watch_answer(person.window.context, question, lambda: None)
         assert person.session is before
 
+    @pytest.mark.long
     @pytest.mark.parametrize(
         "title", ["How is a leader elected?", "Why are election timeouts random?"]
     )
@@ -140,6 +147,7 @@ class TestOnSlides:
         watch_answer(person.window.context, question, lambda: None)
         assert show.detours.title == question.title
 
+    @pytest.mark.long
     @pytest.mark.parametrize("uses_search", [False, True])
     def test_a_question_on_the_way_to_a_stop_returns_to_it(
         self, person: Person, uses_search: bool
@@ -155,6 +163,7 @@ class TestOnSlides:
         person.press("Esc")
         assert show.stop is stop
 
+    @pytest.mark.long
     def test_the_choices_end_with_the_talk(self, person: Person) -> None:
         present(person, "figure-8", 0)
         press(person, "rules")

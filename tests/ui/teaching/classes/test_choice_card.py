@@ -127,12 +127,14 @@ def opened(person: Person) -> ChoiceCard:
 @pytest.mark.slow
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestOnSlides:
+    @pytest.mark.long
     def test_the_questions_keep_their_digits(self, person: Person) -> None:
         show = present(person, "figure-8", 0)
         for stop in (0, 2):
             show.open(0, stop)
             assert opened(person).offers["4"].title == "A story…"
 
+    @pytest.mark.long
     def test_a_long_list_leaves_the_picture_its_size(self, person: Person) -> None:
         present(person, CLASS, 2)
         QApplication.processEvents()
@@ -142,23 +144,27 @@ class TestOnSlides:
         QApplication.processEvents()
         assert person.window.stage.size() == before
 
+    @pytest.mark.long
     def test_enter_plays_the_first_result(self, person: Person) -> None:
         show = present(person, CLASS, 2)
         QTest.keyClicks(opened(person), "four servers\r")
         assert "4 servers" in show.detours.title
 
+    @pytest.mark.long
     def test_a_usual_rule_is_on_the_first_page(self, person: Person) -> None:
         present(person, "second-class", 13, -1)
         QTest.keyClicks(card := opened(person), "vote")
         pause(card)
         assert "Rule: A restart loses the vote" in [offer.title for offer in card.offers.values()]
 
+    @pytest.mark.long
     def test_unknown_words_get_a_plain_answer(self, person: Person) -> None:
         present(person, CLASS, 2)
         QTest.keyClicks(card := opened(person), "bitcoin")
         pause(card)
         assert NOTHING_FOUND in card.heading.text()
 
+    @pytest.mark.long
     def test_backspace_returns_to_the_previous_list(self, person: Person) -> None:
         present(person, CLASS, 2)
         QTest.keyClicks(card := opened(person), "2\b")

@@ -46,7 +46,7 @@ class TestPreparing:
         add_crash(person)
         assert titles(tmp_path / "my-class.plan.md") == ["The leader crashes"]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_slide_shows_its_moment_selection_and_panels_again(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -60,7 +60,7 @@ class TestPreparing:
         assert (person.state.hosts, person.session.time_us, window.controller.selected) == before
         assert window.context.panel_widgets["timeline"].isVisible()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("name", ["lost-entry", "recording"])
     def test_comparisons_and_recordings_can_be_slides(
         self, person: Person, tmp_path: Path, name: str
@@ -119,14 +119,14 @@ class TestPreparing:
         assert (tmp_path / "class.plan.md").read_text("utf-8").endswith("unfinished")
         assert titles(tmp_path / "my-class.plan.md") == ["On paper.", "Predict"]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_included_plan_is_changed_in_a_copy(self, person: Person, tmp_path: Path) -> None:
         plans = person.window.class_plans
         person.home("classes")["class-of-45-minutes"].click()
         person.window.findChild(SlideList).move_slide(0, 1)
         assert plans.path.parent == tmp_path
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_folder_that_cannot_be_written_loses_no_slide(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -151,7 +151,7 @@ class TestShowing:
         person.clock.now_s += 90
         assert "3:30" in show.progress_text
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_key_begins_the_next_slide_which_ends_as_planned(self, person: Person) -> None:
         show = begin(person)
         person.clock.now_s += 6 * 60
@@ -160,7 +160,7 @@ class TestShowing:
         person.press("F12")
         assert person.window.class_plans.show is show
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_page_down_plays_to_the_candidate_and_then_to_the_leader(self, person: Person) -> None:
         show = add_crash(person)
         show.open(0)
@@ -172,7 +172,7 @@ class TestShowing:
             assert len(roles) < len(show.shown.stops)
         assert "Candidate" in roles[0]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_page_up_visits_the_same_stops_backward(self, person: Person) -> None:
         show = begin(person)
         show.open(1)
@@ -189,14 +189,14 @@ class TestShowing:
             assert (show.number, show.shown and person.session.time_us) == place
         assert {number for number, _ in places} == {0, 1, 2}
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_second_press_skips_the_playback(self, person: Person) -> None:
         show = add_crash(person)
         show.open(0)
         press(person, "present-next", "present-next")
         assert person.session.cursor == show.shown.stops[1].cursor
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("is_lesson", [False, True])
     def test_a_slide_comes_back_as_it_was(self, person: Person, *, is_lesson: bool) -> None:
         show = begin(person) if is_lesson else add_crash(person)
@@ -211,7 +211,7 @@ class TestShowing:
         after = person.state.hosts, person.session.time_us, len(person.session.history.visible)
         assert after == before
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_task_that_was_done_by_hand_is_not_repeated(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -221,7 +221,7 @@ class TestShowing:
         press(person, "present", "present-next")
         assert person.window.lessons.run.number == 1
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_comparison_stays_a_comparison_and_does_not_end_the_class(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -237,7 +237,7 @@ class TestShowing:
         assert seen == [True, False, True]
         assert person.window.presenter.showing
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_no_sentence_names_the_next_candidate(self, person: Person) -> None:
         add_crash(person, asks=True).open(0)
         person.session.advance_to(person.session.time_us + 60_000)
@@ -245,14 +245,14 @@ class TestShowing:
         assert "No heartbeats" in silence(person.session.moment)
         assert "timer" not in silence(person.session.moment)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_moment_is_added_during_the_class_without_a_dialog(self, person: Person) -> None:
         show = begin(person)
         press(person, "present", "add-slide")
         assert (len(show.slides), show.number) == (3, 0)
         assert not any(dialog.isVisible() for dialog in person.window.findChildren(StoryStrip))
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_timeline_does_not_show_the_answer(self, person: Person) -> None:
         show = add_crash(person, asks=True)
         show.open(0)
@@ -277,7 +277,7 @@ class TestShowing:
 
 
 class TestScreens:
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_only_the_teachers_screen_shows_the_note(self, person: Person) -> None:
         begin(person)
         press(person, "present", "speaker-note")
@@ -287,7 +287,7 @@ class TestScreens:
         assert "SECRET" not in projected(person)
         assert console.screen() is not person.window.screen()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.usefixtures("one_screen")
     def test_with_one_screen_a_key_shows_the_note(self, person: Person) -> None:
         begin(person)
@@ -296,7 +296,7 @@ class TestScreens:
         press(person, "speaker-note")
         assert "SECRET" in projected(person)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.usefixtures("one_screen")
     def test_with_one_screen_a_missing_lesson_is_named(
         self, person: Person, tmp_path: Path
@@ -306,7 +306,7 @@ class TestScreens:
         press(person, "present")
         assert "“mine” not found" in projected(person)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_unplugging_the_projector_keeps_the_slide_and_the_votes(
         self, person: Person, request: pytest.FixtureRequest
     ) -> None:
@@ -320,7 +320,7 @@ class TestScreens:
         assert person.window.screen() is QGuiApplication.primaryScreen()
         assert person.window.findChild(PollForm).hands[0].value() == 7
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("screens", [1, 2])
     def test_the_point_blanks_the_projector_during_a_poll(
         self, person: Person, request: pytest.FixtureRequest, screens: int
@@ -338,7 +338,7 @@ class TestScreens:
         QTest.keyClicks(field, "12.")
         assert (presenter.blank.isVisible(), field.value()) == (True, 12)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_projector_stays_blank_when_the_slide_changes(self, person: Person) -> None:
         show = begin(person)
         press(person, "present", "blank")
@@ -354,14 +354,14 @@ class TestScreens:
                 == b""
             )
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_projector_shows_the_title_of_a_lesson_slide(self, person: Person) -> None:
         show = begin(person)
         press(person, "present")
         headline = person.window.headline
         assert (headline.isVisible(), headline.text()) == (True, show.slide.title)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_projector_shows_the_changed_title_of_a_question(self, person: Person) -> None:
         add_crash(person, asks=True).open(0)
         edit_slide(person.window.context, person.window.class_plans, 0)
@@ -371,7 +371,7 @@ class TestScreens:
         assert "The leader crashes" not in projected(person)
         assert projected(person).count("Who is next?") == 1
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_projector_shows_the_panels_of_the_slide(self, person: Person) -> None:
         person.window.context.show_panel("timeline")
         add_crash(person)
@@ -380,7 +380,7 @@ class TestScreens:
         assert person.window.logs.isVisible()
         assert not person.window.findChild(SlideList).isVisible()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_both_votes_are_typed_with_digits_and_enter_and_then_projected(
         self, person: Person
     ) -> None:
@@ -411,7 +411,7 @@ class TestExports:
         dialog.close()
         return tmp_path / "out.html"
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("saved", [exports.ask_for_handout], indirect=True)
     def test_the_handout_has_all_slides_but_no_notes(self, saved: Path) -> None:
         text = saved.read_text("utf-8")
@@ -421,7 +421,7 @@ class TestExports:
         )
         assert "SECRET" not in text
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_stops_of_a_slide_are_pages(self, person: Person, tmp_path: Path) -> None:
         show = add_crash(person, asks=True)
         exports.ask_for_stops(person.window.context, person.window.class_plans, 0)
@@ -431,7 +431,7 @@ class TestExports:
             1 < (tmp_path / "stops.pdf").read_bytes().count(b"/MediaBox") <= len(show.shown.stops)
         )
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("saved", [exports.ask_for_class_page], indirect=True)
     def test_the_page_has_all_slides_but_no_notes(self, saved: Path) -> None:
         data = block_of(saved, "data")
@@ -440,7 +440,7 @@ class TestExports:
         assert "Predict: " in str(data["slides"][1])
         assert "SECRET" not in everything_in(saved)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("saved", [exports.ask_for_class_page], indirect=True)
     def test_the_page_opens_at_its_first_slide(self, saved: Path) -> None:
         opening = PageOpening(str(saved))

@@ -82,6 +82,7 @@ def talk(person: Person, tmp_path: Path) -> Callable[..., SlideShow]:
 
 @pytest.mark.usefixtures("one_screen")
 class TestOneScreen:
+    @pytest.mark.long
     @pytest.mark.parametrize(("key", "number"), [("F5", 0), ("Shift+F5", 1)])
     def test_f5_starts_the_talk(self, person: Person, key: str, number: int) -> None:
         show = begin(person)
@@ -89,12 +90,14 @@ class TestOneScreen:
         click_remote(person, key)
         assert (person.window.presenter.showing, show.number) == (True, number)
 
+    @pytest.mark.long
     def test_before_the_talk_the_other_keys_keep_their_meaning(self, person: Person) -> None:
         show = begin(person)
         show.open(1)
         click_remote(person, "B", "Home", "Left", "Up")
         assert (person.window.presenter.blank.isVisible(), show.number) == (False, 1)
 
+    @pytest.mark.long
     def test_a_key_that_cannot_move_the_talk_says_why(self, person: Person, talk) -> None:
         show = talk(2)
         for key, text in (("PgDown", TOO_SOON), ("F5", RUNNING)):
@@ -103,6 +106,7 @@ class TestOneScreen:
         click_remote(person, "Home", "PgUp")
         assert FIRST_SLIDE in projected(person)
 
+    @pytest.mark.long
     def test_on_a_blank_screen_a_key_only_shows_the_slide_again(self, person: Person, talk) -> None:
         show, blank = talk(2), person.window.presenter.blank
         for key in ("B", ".", "PgDown", "Left", "F5", "Esc"):
@@ -111,6 +115,7 @@ class TestOneScreen:
             click_remote(person, key)
             assert (blank.isVisible(), show.stop) == (False, show.shown.stops[2]), key
 
+    @pytest.mark.long
     def test_votes_and_the_period_can_need_shift_as_in_france(self, person: Person, talk) -> None:
         talk(2)
         click_remote(person, "Shift+1", "Shift+6")
@@ -124,6 +129,7 @@ class TestOneScreen:
         click_remote(person, "B")
         assert not person.window.mode_hint.text()
 
+    @pytest.mark.long
     def test_the_picture_reaches_its_sentence_within_three_seconds(
         self, person: Person, talk
     ) -> None:
@@ -133,12 +139,14 @@ class TestOneScreen:
         assert not person.session.playback.playing
         assert show.shown.stops[1].sentence in projected(person)
 
+    @pytest.mark.long
     def test_in_a_what_if_a_click_offers_the_large_choices(self, person: Person, talk) -> None:
         talk()
         click_remote(person, "/", "3", "6")
         person.click_server(6)
         assert actions(person)
 
+    @pytest.mark.long
     def test_a_story_ends_with_the_talk(self, person: Person, talk) -> None:
         show = talk(1)
         click_remote(person, "/", "4", "1")
@@ -146,6 +154,7 @@ class TestOneScreen:
         click_remote(person, "F11")
         assert person.session is show.shown.session
 
+    @pytest.mark.long
     def test_no_playback_remains_to_skip_once_the_picture_rests(self, person: Person, talk) -> None:
         show = talk(-1)
         show.back()
@@ -154,6 +163,7 @@ class TestOneScreen:
         click_remote(person, "PgDown")
         assert show.is_at_end
 
+    @pytest.mark.long
     @pytest.mark.usefixtures("shipped")
     def test_a_press_right_after_the_last_event_plays_on(self, person: Person) -> None:
         show = present(person, "class-of-45-minutes", 5)
@@ -163,6 +173,7 @@ class TestOneScreen:
         click_remote(person, "PgDown")
         assert "S1 crashes now" in projected(person)
 
+    @pytest.mark.long
     def test_no_key_for_next_leads_past_the_end_screen(self, person: Person, talk) -> None:
         show = talk(-1)
         for key in ("F12", "F12", "PgDown", "Right", "Down", "Space"):
@@ -175,6 +186,7 @@ class TestOneScreen:
         assert END_TITLE not in projected(person)
         assert show.stop is show.shown.stops[-1]
 
+    @pytest.mark.long
     def test_in_a_what_if_left_and_right_step(self, person: Person, talk) -> None:
         show = talk()
         show.detours.perform(Crash(1))
@@ -184,11 +196,13 @@ class TestOneScreen:
             show.detours.rest()
             assert show.detours.current.moment.state.hosts[1].is_up == is_up
 
+    @pytest.mark.long
     def test_a_key_offers_the_what_ifs_during_a_vote(self, person: Person, talk) -> None:
         talk(2)
         click_remote(person, "7", "/")
         assert offered(person.window)
 
+    @pytest.mark.long
     def test_a_text_field_keeps_its_keys(self, person: Person, talk) -> None:
         talk()
         field = QLineEdit(person.window)
@@ -198,6 +212,7 @@ class TestOneScreen:
         assert field.text() == ".b"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("screens", [1, 2])
 def test_the_arrows_and_home_page_from_the_field_of_a_poll(
     person: Person, talk, screens, request
@@ -224,6 +239,7 @@ class TestSliders:
         click_remote(person, "F5")
         return show
 
+    @pytest.mark.long
     def test_right_leaves_a_slider_only_after_a_warning(self, person: Person, show) -> None:
         positions = len(panel(person).sliders.controller.study.sliders[0].values)
         click_remote(person, *["Right"] * positions)
@@ -231,12 +247,14 @@ class TestSliders:
         click_remote(person, "Right")
         assert show.number == 1
 
+    @pytest.mark.long
     def test_covered_sliders_do_not_take_the_arrows(self, person: Person, show) -> None:
         click_remote(person, "Right", "F12", "F12")
         assert show.is_at_end
         click_remote(person, "Left")
         assert not show.is_at_end
 
+    @pytest.mark.long
     @pytest.mark.usefixtures("show")
     def test_a_sentence_stands_only_beside_its_own_position(self, person: Person) -> None:
         for key, said in (
@@ -249,6 +267,7 @@ class TestSliders:
             click_remote(person, key)
             assert [text for text in ("Slow.", "Faster.") if text in projected(person)] == said
 
+    @pytest.mark.long
     def test_down_chooses_the_second_slider_and_then_pages(self, person: Person, show) -> None:
         click_remote(person, "Down")
         assert show.stop is show.shown.stops[0]

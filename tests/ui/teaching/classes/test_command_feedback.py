@@ -20,7 +20,7 @@ from tests.ui.teaching.classes.class_window import one_screen, person, press
 from tests.ui.teaching.classes.what_if_bar import offered
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 __all__ = ["one_screen", "person"]
 

@@ -11,7 +11,7 @@ from tests.ui.teaching.classes.class_window import begin, one_screen, person, pr
 from tests.ui.teaching.classes.slide_editing import question_dialog, write_question
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 __all__ = ["one_screen", "person"]
 

@@ -34,6 +34,7 @@ __all__ = ["person"]
 BOTH = ["Predict", "On paper."]
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_add_begins_with_the_ready_live_slides(person: Person) -> None:
     show = begin(person)
@@ -47,6 +48,7 @@ def test_add_begins_with_the_ready_live_slides(person: Person) -> None:
     assert show.slide.title == "The leader repairs the log"
 
 
+@pytest.mark.long
 def test_add_offers_a_whole_lesson(person: Person) -> None:
     show = begin(person)
     lesson = next(iter(person.window.lessons.known_lessons()))
@@ -55,6 +57,7 @@ def test_add_offers_a_whole_lesson(person: Person) -> None:
     assert (len(show.slides), show.slide.lesson) == (3, lesson.name)
 
 
+@pytest.mark.long
 def test_add_offers_a_single_step_with_a_preview(person: Person) -> None:
     show = begin(person)
     lesson = next(
@@ -78,6 +81,7 @@ class TestOwnQuestions:
         question = read_question(person.window.class_plans.show.slide)
         assert question.because.split() == ["See", "rule", "#2."]
 
+    @pytest.mark.long
     @pytest.mark.parametrize("has_moment", [False, True])
     def test_a_slide_keeps_the_answers_and_the_explanation(
         self, person: Person, *, has_moment: bool
@@ -98,6 +102,7 @@ class TestOwnQuestions:
         ]
         assert (asked.correct, asked.question.because) == (2, "EXPLANATION")
 
+    @pytest.mark.long
     @pytest.mark.parametrize(
         ("answers", "right", "cause"),
         [(["A"], 0, "two answers"), (["A", "B"], None, "Mark"), (["A", "B"], 2, "Mark"), (["A", "A"], 0, "same")],
@@ -139,6 +144,7 @@ class TestUndo:
         press(person, "undo")
         assert plans.plan.title == "My class"
 
+    @pytest.mark.long
     def test_slides_and_actions_are_undone_in_their_order(self, person: Person) -> None:
         begin(person)
         person.window.controller.dispatch(Crash(2))
@@ -150,12 +156,14 @@ class TestUndo:
             press(person, command)
         assert seen == [False, True, False] * 2
 
+    @pytest.mark.long
     def test_no_slide_changes_in_front_of_the_class(self, person: Person, tmp_path: Path) -> None:
         begin(person)
         person.window.findChild(SlideList).move_slide(0, 1)
         press(person, "present", "undo")
         assert titles(tmp_path / "class.plan.md") == BOTH[::-1]
 
+    @pytest.mark.long
     def test_a_closed_plan_leaves_nothing_to_undo(self, person: Person) -> None:
         begin(person)
         person.window.findChild(SlideList).move_slide(0, 1)

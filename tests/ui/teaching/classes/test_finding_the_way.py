@@ -107,6 +107,7 @@ def page_out(person: Person, show: SlideShow) -> object:
     pytest.fail("The what-if does not end.")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "screens"), [("action", 2), ("story", 1), ("rule", 1)])
 def test_page_up_returns_to_the_whole_what_if(person: Person, show: SlideShow, kind: str) -> None:
     if kind == "action":
@@ -121,6 +122,7 @@ def test_page_up_returns_to_the_whole_what_if(person: Person, show: SlideShow, k
     assert seen(person) == last
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("stop", [0, 1], ids=["next stop", "next slide"])
 def test_a_further_press_loses_nothing(person: Person, show: SlideShow, stop: int) -> None:
     show.open(0, stop)
@@ -138,6 +140,7 @@ def test_escape_ends_a_what_if_for_good(person: Person, show: SlideShow) -> None
     assert show.detours.current is None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("start", "screens"), [(0, 1), (1, 2)], ids=["cluster", "only a title"])
 def test_the_search_jumps_to_a_slide(person: Person, show: SlideShow, start: int) -> None:
     show.open(start)
@@ -154,6 +157,7 @@ def test_the_palette_jumps_to_a_slide(person: Person, tmp_path: Path) -> None:
     assert show.number == 1
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("show")
 @pytest.mark.parametrize("screens", [2])
 def test_the_teacher_sees_only_the_keys_of_a_talk(person: Person) -> None:
@@ -164,6 +168,7 @@ def test_the_teacher_sees_only_the_keys_of_a_talk(person: Person) -> None:
     assert groups == {"Talk", "Slides", "What if…"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("titles", "has_bug"), [(STORY, True), (("Cluster size…", "Two servers"), False)]
 )

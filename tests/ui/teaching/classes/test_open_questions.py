@@ -77,6 +77,7 @@ def says_who_commits(person: Person) -> bool:
     return any(sign.side.can_commit is not None for sign in person.window.canvas.picture.sides)
 
 
+@pytest.mark.long
 def test_an_experiment_of_the_teacher_reveals_nothing(person: Person) -> None:
     next_stop(person)
     person.window.controller.dispatch(Crash(4))
@@ -84,12 +85,14 @@ def test_an_experiment_of_the_teacher_reveals_nothing(person: Person) -> None:
     assert not person.window.lessons.run.current.is_revealed(0)
 
 
+@pytest.mark.long
 def test_the_slide_selects_a_possible_answer_only_after_the_answer(person: Person) -> None:
     assert person.window.controller.selected is None
     reveal(person)
     assert person.window.controller.selected == PickedServer(3)
 
 
+@pytest.mark.long
 def test_the_sides_say_whether_they_can_commit_only_after_the_answer(person: Person) -> None:
     assert not says_who_commits(person)
     next_stop(person)
@@ -98,6 +101,7 @@ def test_the_sides_say_whether_they_can_commit_only_after_the_answer(person: Per
     assert says_who_commits(person)
 
 
+@pytest.mark.long
 def test_the_next_event_can_be_chosen_only_after_the_answer(person: Person) -> None:
     controller, choose = person.window.controller, person.window.command_actions["next"]
     choose.trigger()
@@ -107,6 +111,7 @@ def test_the_next_event_can_be_chosen_only_after_the_answer(person: Person) -> N
     assert controller.selected is not None
 
 
+@pytest.mark.long
 def test_an_explanation_names_no_later_event(person: Person) -> None:
     view, flights = person.window.context.open_panel("why"), person.session.moment.state.flights
     moment = attrs.evolve(person.session.moment, secrecy=NO_SECRETS.before_answer)
@@ -116,6 +121,7 @@ def test_an_explanation_names_no_later_event(person: Person) -> None:
     assert not any(link.target for link in view.explanation.page.effects)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("panel", "part"), [("plots", "canvas"), ("clients", "chart")])
 @pytest.mark.usefixtures("shared_plots")
 def test_a_chart_has_no_later_events(person: Person, panel: str, part: str) -> None:
@@ -124,6 +130,7 @@ def test_a_chart_has_no_later_events(person: Person, panel: str, part: str) -> N
     assert len(data.branch) == person.session.count < len(person.session.branch)
 
 
+@pytest.mark.long
 def test_no_tooltip_of_the_timeline_describes_a_later_event(person: Person) -> None:
     timeline = person.window.timeline
     timeline.fit_all()
@@ -137,6 +144,7 @@ def test_no_tooltip_of_the_timeline_describes_a_later_event(person: Person) -> N
     assert not any("term 2" in word or "has won" in word or "400" in word for word in words)
 
 
+@pytest.mark.long
 def test_nothing_is_secret_after_the_class(person: Person) -> None:
     person.window.class_plans.close()
     person.window.lessons.close()
@@ -159,6 +167,7 @@ def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: P
         assert shown[-1] == {1, 2}
 
 
+@pytest.mark.long
 def test_a_line_opens_to_its_reason_only_after_the_answer(person: Person) -> None:
     view = person.window.context.open_panel("why")
     view.look_at(PickedEvent(0))

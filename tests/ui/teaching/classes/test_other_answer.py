@@ -58,6 +58,7 @@ def page_to_harm(person: Person, show: SlideShow) -> None:
     assert show.wrong_answer.player.endings is None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "slide",
     [DECISION, MOMENT, deciding("RequestVote S3 -> S2")],
@@ -76,6 +77,7 @@ def test_after_the_answer_page_down_plays_the_harm(person: Person, tmp_path: Pat
     assert show.stop is not answer
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_arrows_lead_through_the_harm_and_out_of_it(person: Person, tmp_path: Path) -> None:
     show = reveal(person, tmp_path, DECISION + PAGED)
@@ -89,12 +91,14 @@ def test_the_arrows_lead_through_the_harm_and_out_of_it(person: Person, tmp_path
     assert show.number == 1
 
 
+@pytest.mark.long
 def test_a_plan_without_the_word_goes_on(person: Person, tmp_path: Path) -> None:
     show = reveal(person, tmp_path, DECISION)
     press(person, "present-next")
     assert show.number == 1
 
 
+@pytest.mark.long
 def test_the_harm_of_a_wrong_vote_is_not_played_twice(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION + PAGED)
     decide(person, right=1, wrong=2)
@@ -104,6 +108,7 @@ def test_the_harm_of_a_wrong_vote_is_not_played_twice(person: Person, tmp_path: 
     assert show.number == 1
 
 
+@pytest.mark.long
 def test_as_a_what_if_it_returns_to_its_stop(person: Person, tmp_path: Path) -> None:
     show = reveal(person, tmp_path, DECISION + PAGED)
     answer = show.stop
@@ -124,6 +129,7 @@ def test_an_open_question_offers_all_answers_and_stays_open(person: Person, tmp_
     assert show.stop.state.is_asking
 
 
+@pytest.mark.long
 def test_the_strip_stores_the_choice(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     edit_slide(person.window.context, person.window.class_plans, 0)

@@ -19,7 +19,7 @@ from tests.ui.teaching.classes.class_window import (
 from tests.ui.teaching.classes.what_if_bar import actions
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 __all__ = ["one_screen", "person"]
 

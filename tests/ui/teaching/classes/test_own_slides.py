@@ -89,6 +89,7 @@ class TestAdding:
         (warning,) = person.window.class_plans.show.slide.warnings
         assert warning.message in slide_list(person).list.item(0).toolTip()
 
+    @pytest.mark.long
     def test_the_home_page_begins_another_plan(self, person: Person, deck: Path) -> None:
         begin(person)
         person.home("classes")["own-slides"].click()
@@ -103,6 +104,7 @@ class TestAdding:
         person.window.class_plans.history.undo()
         assert listed(person) == ["Predict", "On paper."]
 
+    @pytest.mark.long
     @pytest.mark.parametrize("row", [0, 1])
     def test_pages_land_where_they_are_dropped(self, person: Person, deck: Path, row: int) -> None:
         begin(person)
@@ -125,6 +127,7 @@ class TestAdding:
         assert "“locked.pdf”: the file is encrypted" in person.question().details
         assert (len(listed(person)), [*tmp_path.glob("*.pdf")]) == (2, [])
 
+    @pytest.mark.long
     def test_a_ready_slide_follows_the_selected_page(self, person: Person, deck: Path) -> None:
         person.drop(deck)
         slide_list(person).list.setCurrentRow(1)
@@ -161,6 +164,7 @@ class TestAdding:
 
 
 class TestShowing:
+    @pytest.mark.long
     def test_the_keys_turn_pages_around_a_live_slide(self, person: Person, deck: Path) -> None:
         person.drop(deck)
         add_ready_slide(person, "Figure 8: ")

@@ -15,7 +15,7 @@ from tests.ui.teaching.classes.class_window import click_remote, one_screen, per
 from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present, take
 from tests.ui.user import Person
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "one_screen")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")]
 
 __all__ = ["one_screen", "person"]
 

@@ -41,7 +41,7 @@ def test_a_handout_has_no_picture(run, tmp_path: Path) -> None:
     assert "<img" not in (tmp_path / "a.html").read_text("utf-8")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_projector_shows_the_stage_again_on_the_next_slide(
     person, tmp_path: Path, qtbot

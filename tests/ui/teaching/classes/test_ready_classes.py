@@ -19,6 +19,7 @@ def test_the_home_page_offers_each_included_plan(person: Person) -> None:
     assert names <= {*person.home("classes")}
 
 
+@pytest.mark.long
 def test_added_slides_of_the_second_class_open_again_with_their_stops(person: Person) -> None:
     *live, _ = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
     begin(person)

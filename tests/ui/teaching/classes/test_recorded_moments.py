@@ -19,6 +19,7 @@ def shown(person: Person) -> object:
     return person.session.time_us, [(type(server.role), server.current_term) for server in servers]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("count", [0, 4, 6, 7, 9, 10])
 def test_a_slide_ends_after_the_same_event(person: Person, logs: Session, count: int) -> None:
     logs.seek_event(count - 1)

@@ -45,6 +45,7 @@ def files_in(folder: Path) -> set[str]:
     return {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file()}
 
 
+@pytest.mark.long
 def test_the_saved_plan_has_its_files(person: Person, plans: ClassPlans, tmp_path: Path) -> None:
     plans.save_as(tmp_path / "new" / "b.plan.md")
     assert files_in(tmp_path / "new") == {*NEEDED, "b.plan.md"}
@@ -52,6 +53,7 @@ def test_the_saved_plan_has_its_files(person: Person, plans: ClassPlans, tmp_pat
     assert "01-mine.md" in person.status
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("answer", ["keep", "replace", "cancel"])
 def test_another_lesson_with_the_same_name_is_replaced_only_on_request(
     person: Person, plans: ClassPlans, tmp_path: Path, answer: str

@@ -28,6 +28,7 @@ CODE = "[Code](lesson:old-entries#find-the-missing-condition)"
 MOMENT = "**A moment**\n\n  ```{moment}\n  scenario: leader-crashes\n  to: 1 ms\n  ```\n"
 
 
+@pytest.mark.long
 def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, tmp_path: Path):
     wrong = "".join(
         f"  - [ ] It waits until {n} other servers have stored the entry\n" for n in range(7)
@@ -45,6 +46,7 @@ def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, 
     assert area.verticalScrollBar().maximum() == 0
 
 
+@pytest.mark.long
 def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person, tmp_path: Path):
     ask(
         person,
@@ -59,6 +61,7 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
     assert not window.panels["lessons"].view.buttons.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_the_text_is_below_the_whiteboard_after_a_wrong_vote(person: Person, tmp_path: Path):
     stops = "  ```{stops}\n  at-most-one-leader question: MINE\n  ```\n"
@@ -71,6 +74,7 @@ def test_the_text_is_below_the_whiteboard_after_a_wrong_vote(person: Person, tmp
     assert not person.window.lessons.audience.slide_text.has_column
 
 
+@pytest.mark.long
 def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_path: Path):
     ask(person, tmp_path, DECISION, presents=True)
     window, sizes = person.window, []
@@ -80,6 +84,7 @@ def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_p
     assert all(large > 1.8 * small for small, large in zip(*sizes, strict=True))
 
 
+@pytest.mark.long
 def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path: Path):
     window = person.window
     size = window.caption.font().pointSizeF()
@@ -91,6 +96,7 @@ def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path
     assert not window.stage.logs.grid.room.fits_contents
 
 
+@pytest.mark.long
 def test_a_number_stays_in_the_line_of_its_word(person: Person, tmp_path: Path):
     ask(person, tmp_path, DECISION, presents=True)
     labels = person.window.findChildren(QLabel)
@@ -104,6 +110,7 @@ def test_a_dark_presentation_keeps_its_large_text(person: Person):
     assert person.window.theme.text_scale == PROJECTOR.text_scale
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_choices_with_code_replace_the_picture_only_in_the_hall(person: Person, tmp_path: Path):
     ask(person, tmp_path, CODE, presents=True)
@@ -112,6 +119,7 @@ def test_choices_with_code_replace_the_picture_only_in_the_hall(person: Person, 
     assert person.window.stage.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_what_if_replaces_choices_with_code_by_the_picture(person: Person, tmp_path: Path):
     ask(person, tmp_path, CODE, presents=True)
@@ -123,6 +131,7 @@ def test_what_if_replaces_choices_with_code_by_the_picture(person: Person, tmp_p
     assert not person.window.context.panel_widgets["lessons"].isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_choices_with_code_return_with_their_votes(person: Person, tmp_path: Path):
     show = ask(person, tmp_path, CODE, presents=True)
@@ -135,6 +144,7 @@ def test_choices_with_code_return_with_their_votes(person: Person, tmp_path: Pat
     assert not person.window.stage.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_both_endings_show_the_value_in_conflict(person: Person, tmp_path: Path):
     show = ask(person, tmp_path, "[A request](lesson:partitions#what-each-side-believes)")

@@ -8,7 +8,7 @@ from tests.ui.teaching.classes.class_votes import DECISION, ask, decide, finish_
 from tests.ui.teaching.classes.class_window import next_stop, one_screen, person, press, resize
 from tests.ui.user import Person
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("one_screen")]
 
 __all__ = ["one_screen", "person"]
 

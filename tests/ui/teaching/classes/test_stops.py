@@ -26,6 +26,7 @@ def show(person: Person) -> SlideShow:
     return person.window.class_plans.show
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
     person: Person, show: SlideShow
@@ -43,6 +44,7 @@ def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
         assert show.shown.current_stop.name == name
 
 
+@pytest.mark.long
 def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: SlideShow) -> None:
     plans = person.window.class_plans
     edit_slide(person.window.context, plans, 0)
@@ -56,6 +58,7 @@ def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: Sli
     assert len(show.shown.stops) == 5
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "others",
     ["", "an-entry S9 stops: remove\n", "an-entry gone: Kept.\n", "an-entyr done: Kept.\n"],
@@ -105,6 +108,7 @@ class TestSavedPlanContainsTheLessonsOfItsStops:
         plans.save_as(other)
         assert (copies_in(own_plan), copies_in(other), plans.show.is_visible) == (0, 1, True)
 
+    @pytest.mark.long
     @pytest.mark.parametrize(("sentence", "copies"), [("Mine, too.", 2), ("", 1)])
     def test_if_the_dialog_chooses_a_stop(self, person: Person, own_plan, sentence, copies) -> None:
         edit_slide(person.window.context, person.window.class_plans, 1)
@@ -114,6 +118,7 @@ class TestSavedPlanContainsTheLessonsOfItsStops:
         assert copies_in(own_plan) == copies
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen", "shipped")
 @pytest.mark.parametrize("step", ["one-server", "one-side-continues"])
 def test_a_slide_has_no_instructions_for_a_single_student(person: Person, tmp_path, step) -> None:

@@ -50,6 +50,7 @@ def strip(person):
     return dialog_of(person)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_hall_reads_what_the_strip_shows(person, strip):
     strip.row.card_at(1).sentence.setPlainText("<b>Mine</b> & *yours*")
@@ -73,6 +74,7 @@ def test_a_running_move_is_kept_with_its_ending(person):
     assert dialog_of(person).edits.draft.parts[0].moment_at(-1).count == end
 
 
+@pytest.mark.long
 def test_a_second_question_becomes_a_second_slide(person, strip):
     ask_at_last_decision(strip)
     drawn(strip)
@@ -82,11 +84,13 @@ def test_a_second_question_becomes_a_second_slide(person, strip):
     assert len(person.window.class_plans.show.slides) == 2
 
 
+@pytest.mark.long
 def test_a_new_vote_is_selected(strip):
     ask_at_last_decision(strip)
     assert [strip.row.current] == strip.edits.draft.votes
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("button", ["begin", "end", "leave-out"])
 def test_a_change_can_be_undone_and_redone(strip, button):
     strip.row.select(2)
@@ -97,6 +101,7 @@ def test_a_change_can_be_undone_and_redone(strip, button):
     assert seen == [False, True, False]
 
 
+@pytest.mark.long
 def test_the_strip_says_that_an_edit_has_removed_the_vote(strip):
     ask_at_last_decision(strip)
     strip.row.select(2)
@@ -108,6 +113,7 @@ def test_the_button_names_its_decision(strip):
     assert drawn(strip)[-1].ask.text() == "Ask here: execute"
 
 
+@pytest.mark.long
 def test_the_buttons_have_the_same_places_for_adding_and_editing(person, strip):
     ask_at_last_decision(strip)
     drawn(strip)
@@ -147,6 +153,7 @@ def test_undo_restores_a_note(strip):
     assert strip.note.toPlainText() == ""
 
 
+@pytest.mark.long
 def test_the_keyboard_edits_the_story(person, strip):
     strip.activateWindow()
     strip.buttons["options"].setFocus()
@@ -179,6 +186,7 @@ def test_an_option_reaches_the_slide(strip):
     assert strip.edits.draft.parts[0].prepared.panels == ("timeline",)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("answer", "is_open"), [(1, False), (2, True)])
 def test_cancelling_asks_about_a_typed_sentence(person, strip, answer, is_open):
     strip.row.card.sentence.setPlainText("Mine")
@@ -187,6 +195,7 @@ def test_cancelling_asks_about_a_typed_sentence(person, strip, answer, is_open):
     assert (strip.isVisible(), person.window.class_plans.plan) == (is_open, None)
 
 
+@pytest.mark.long
 def test_a_saved_lesson_becomes_homework(strip):
     ask_at_last_decision(strip)
     strip.buttons["lesson"].click()
@@ -200,6 +209,7 @@ def test_a_lesson_without_a_question_is_no_homework(strip):
     assert NO_POINTS in strip.message.text()
 
 
+@pytest.mark.long
 def test_a_comparison_says_why_it_is_no_lesson(person):
     person.window.opener.open_path("lost-entry")
     press(person, "add-slide")
@@ -209,6 +219,7 @@ def test_a_comparison_says_why_it_is_no_lesson(person):
     assert strip.message.text() == as_sentence(lesson_obstacle(*strip.edits.draft.parts))
 
 
+@pytest.mark.long
 def test_in_a_lesson_the_strip_also_offers_what_was_played(person):
     person.window.lessons.ask_to_open("mine", "who-will-lead")
     press(person, "add-slide")
@@ -217,6 +228,7 @@ def test_in_a_lesson_the_strip_also_offers_what_was_played(person):
     assert not person.window.class_plans.show.slide.lesson
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("lesson", ["who-may-lead", final_test_source(NEW_TESTS[0]).name])
 def test_a_hunt_or_a_test_asks_before_the_strip_shows_its_answers(person, lesson):
     person.window.lessons.ask_to_open(lesson)
@@ -227,6 +239,7 @@ def test_a_hunt_or_a_test_asks_before_the_strip_shows_its_answers(person, lesson
     assert person.window.class_plans.show.slide.lesson.startswith(lesson)
 
 
+@pytest.mark.long
 def test_a_slide_that_another_program_has_changed_meanwhile_stays(person, tmp_path, qtbot):
     show, path = begin(person), tmp_path / "class.plan.md"
     edit_slide(person.window.context, person.window.class_plans, 0)
@@ -236,6 +249,7 @@ def test_a_slide_that_another_program_has_changed_meanwhile_stays(person, tmp_pa
     assert titles(path) == ["By hand", "Predict", "On paper."]
 
 
+@pytest.mark.long
 def test_each_stop_of_a_figure_has_one_picture(person):
     plans = person.window.class_plans
     plans.open(str(shipped_folder() / "figure-8.plan.md"))
@@ -244,6 +258,7 @@ def test_each_stop_of_a_figure_has_one_picture(person):
     assert [card.picture.picture.isNull() for card in cards] == [False] * 5
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_caption_is_as_large_as_on_the_projector(person):
     person.elect()
@@ -258,6 +273,7 @@ def test_the_caption_is_as_large_as_on_the_projector(person):
     assert size == pytest.approx(person.window.caption._sentence.usual_font().pointSizeF(), 0.01)
 
 
+@pytest.mark.long
 def test_only_steps_near_the_view_get_cards(person):
     person.window.controller.open(played("400" + "; request book Ann; 100" * 20))
     press(person, "add-slide")
@@ -265,6 +281,7 @@ def test_only_steps_near_the_view_get_cards(person):
     assert len(drawn(strip)) < 20 < len(strip.edits.draft.steps)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_hall_does_not_wait_through_the_pauses_of_a_story(person):
     person.window.controller.open(played("400; crash S1; 3000"))
@@ -279,6 +296,7 @@ def test_the_hall_does_not_wait_through_the_pauses_of_a_story(person):
     assert person.session.time_us == pytest.approx(3_400_000, abs=1)
 
 
+@pytest.mark.long
 def test_a_new_vote_gets_the_focus(strip):
     button = drawn(strip)[-1].ask
     button.setFocus()

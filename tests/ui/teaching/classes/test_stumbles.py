@@ -25,6 +25,7 @@ pytestmark = pytest.mark.slow
 __all__ = ["one_screen", "person"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("has_leader", [False, True])
 def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool) -> None:
     leader = person.elect() if has_leader else 0
@@ -40,6 +41,7 @@ def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool
     assert len(session.branch) == events
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", ["only screen", "projector", "teacher's screen"])
 def test_typed_numbers_go_to_the_poll(
     person: Person, request: pytest.FixtureRequest, place: str
@@ -57,6 +59,7 @@ def test_typed_numbers_go_to_the_poll(
     assert (window.controller.selected, run.current.answers) == (None, {})
 
 
+@pytest.mark.long
 def test_after_a_click_the_next_number_goes_to_the_next_answer(
     person: Person, one_screen: None
 ) -> None:
@@ -95,6 +98,7 @@ def test_without_slides_time_does_not_pass_a_question(person: Person) -> None:
     assert person.session.cursor == asked
 
 
+@pytest.mark.long
 def test_after_a_vote_the_answer_comes_before_the_next_decision(
     person: Person, tmp_path: Path
 ) -> None:
@@ -116,6 +120,7 @@ def test_after_a_vote_the_answer_comes_before_the_next_decision(
     assert run.shown_decision is not None
 
 
+@pytest.mark.long
 def test_after_a_question_without_a_cluster_the_stage_gets_its_room_back(person: Person) -> None:
     write_question(question_dialog(person), ["A", "B"], 1)
     window, widths = person.window, []

@@ -18,7 +18,7 @@ from tests.ui.teaching.classes.class_window import one_screen, person, press, ty
 from tests.ui.teaching.classes.what_if_bar import choose, click, offered, present
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 __all__ = ["one_screen", "person"]
 

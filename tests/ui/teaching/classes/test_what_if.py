@@ -30,7 +30,7 @@ from tests.ui.teaching.classes.log_slides import add_and_open, logs
 from tests.ui.teaching.classes.what_if_bar import actions, click, offered, present, take
 from tests.ui.user import Person, selection_buttons
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 __all__ = ["logs", "one_screen", "person"]
 

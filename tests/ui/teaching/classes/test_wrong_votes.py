@@ -39,6 +39,7 @@ def slow_search(monkeypatch) -> None:
     monkeypatch.setattr("raftviz.ui.stories.player._SLICE_S", 0)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION, presents=True)
@@ -52,6 +53,7 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
     assert "35 of 115" in projected(person)
 
 
+@pytest.mark.long
 def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2)
@@ -62,6 +64,7 @@ def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Pat
     assert show.wrong_answer.player.endings.isVisible()
 
 
+@pytest.mark.long
 def test_page_up_returns_through_the_endings_to_the_votes(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION, presents=True)
     decide(person, right=35, wrong=80)
@@ -81,6 +84,7 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
     assert show.wrong_answer.is_active
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen", "shipped")
 def test_a_vote_that_only_delays_shows_both_endings_at_once(person: Person) -> None:
     show = present(person, "class-of-45-minutes", 3)
@@ -90,6 +94,7 @@ def test_a_vote_that_only_delays_shows_both_endings_at_once(person: Person) -> N
     assert not person.session.violations
 
 
+@pytest.mark.long
 def test_play_repeats_a_story_on_the_whiteboard(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, MOMENT)
     vote(person, 1, 9, 0)
@@ -99,6 +104,7 @@ def test_play_repeats_a_story_on_the_whiteboard(person: Person, tmp_path: Path) 
     assert person.session.scene < 0
 
 
+@pytest.mark.long
 def test_escape_returns_from_the_story_to_the_question(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2)
@@ -118,6 +124,7 @@ def test_the_story_appears_after_a_long_search(person: Person, tmp_path: Path) -
     assert SEARCHING not in show.wrong_answer.headline
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("slow_search")
 def test_a_detour_abandons_the_search(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
@@ -129,6 +136,7 @@ def test_a_detour_abandons_the_search(person: Person, tmp_path: Path) -> None:
     assert not show.wrong_answer.is_active
 
 
+@pytest.mark.long
 def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, DECISION)
     decide(person, right=80, wrong=35)
@@ -136,6 +144,7 @@ def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Pat
     assert person.window.lessons.run.state.revealed
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("command", ["next-part", "present"])
 @pytest.mark.usefixtures("one_screen")
 def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, command: str) -> None:
@@ -155,6 +164,7 @@ def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path
     assert not show.wrong_answer.player.endings.rafts.table.harm
 
 
+@pytest.mark.long
 def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, MOMENT)
     vote(person, 1, 0, 9)
@@ -162,6 +172,7 @@ def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: 
     assert NOT_PLAYABLE in projected(person)
 
 
+@pytest.mark.long
 def test_a_decision_in_a_teachers_own_moment_follows_the_class(
     person: Person, tmp_path: Path
 ) -> None:

@@ -222,6 +222,7 @@ def test_the_next_question_hides_nothing_of_a_comparison_and_then_returns(person
     assert person.session.moment.secrecy.viewpoint == panel(person).card.decision.viewpoint
 
 
+@pytest.mark.long
 def test_a_review_plays_the_harm_of_another_past(shared_window: SharedWindow) -> None:
     checker, start, decision = last_decision(CALM, SAVE)
     person = shared_window.open(Session(checker.history, checker))

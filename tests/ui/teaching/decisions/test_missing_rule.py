@@ -17,7 +17,7 @@ from tests.core.sim.worlds import do, flights, led_by, wait
 from tests.tools.consequences.campaign import free_decision, further_round_decision, round_decision
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("make_decision", [round_decision, free_decision])
 def test_exactly_the_unsafe_answers_have_a_change_in_the_clause_of_their_rule(make_decision):
     for _, decision in map(make_decision, range(40)):
@@ -27,7 +27,7 @@ def test_exactly_the_unsafe_answers_have_a_change_in_the_clause_of_their_rule(ma
             assert not change or decision.case.rule in place_of(change)[0].book
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_unsafe_answer_beyond_figure_2_has_a_change_unless_the_catalogue_has_only_its_opposite():
     for _, decision in map(further_round_decision, range(40)):
         for answer in decision.answers:

@@ -27,7 +27,7 @@ def dialog(person: Person, qtbot, monkeypatch) -> ExamDialog:
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_button_replaces_only_its_question_until_undone(dialog: ExamDialog, qtbot) -> None:
     before = dialog.preview.sheet.exam.questions
     dialog.preview.buttons[1].click()
@@ -50,7 +50,7 @@ def test_another_key_is_replaced_only_after_a_question(dialog: ExamDialog, tmp_p
     assert key.read_bytes().startswith(b"%PDF-1")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_button_draws_other_questions(dialog: ExamDialog, qtbot, monkeypatch) -> None:
     before = dialog.exam
     monkeypatch.setattr("raftviz.teaching.exams.exam.random_seed", lambda: 2)
@@ -67,7 +67,7 @@ def test_the_saved_file_has_the_exam_of_the_preview(dialog: ExamDialog, tmp_path
     assert (saved.title, saved) == ("Prüfung 2", dialog.preview.sheet.exam)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("sheet", [(), ("teach",)])
 def test_a_saved_exam_opens_from_the_home_page_behind_the_dialog(
     person: Person, dialog: ExamDialog, tmp_path: Path, sheet: tuple[str, ...]

@@ -56,7 +56,7 @@ def test_every_guide_is_listed() -> None:
     assert {f"{guide}.md" for guide in GUIDES} == {p.name for p in asset_path("guides").iterdir()}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("guide", GUIDES)
 def test_every_guide_is_shown_with_its_title(view: GuidesView, guide: str) -> None:
     click(view, f"{guide}.md")
@@ -70,7 +70,7 @@ def test_each_reader_has_a_heading_that_cannot_be_selected(view: GuidesView) -> 
     assert headings == list(guides_by_reader())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_down_key_shows_each_guide_and_skips_the_headings(view: GuidesView) -> None:
     shown = [view.guide]
     for _ in GUIDES[1:]:
@@ -101,14 +101,14 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
     assert click(view, "added.md#b") == ("added", "b")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("guide", PUBLISHED_LINKS)
 def test_published_links_lead_to_their_section(view: GuidesView, guide: str) -> None:
     for heading in PUBLISHED_LINKS[guide].split():
         assert click(view, f"{guide}.md#{heading}") == (guide, heading)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("guide", GUIDES)
 def test_each_link_to_a_heading_leads_to_it(view: GuidesView, guide: str) -> None:
     click(view, f"{guide}.md")

@@ -98,6 +98,7 @@ def test_an_action_in_the_opened_run_can_be_undone(person: Person, cluster: Home
     assert all(host.is_up for host in person.state.hosts.values())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("sheet", ["teach", None])
 def test_no_timer_runs_while_the_cluster_is_hidden(
     person: Person, cluster: HomeCluster, sheet: str | None
@@ -169,6 +170,7 @@ def test_a_selected_message_waits_until_it_is_dropped(person: Person, cluster: H
     assert cluster.controller.session.playback.playing
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", ["crash", "split"])
 def test_a_fault_ends_with_who_has_taken_over(
     person: Person, cluster: HomeCluster, fault: str

@@ -41,6 +41,7 @@ def test_a_begun_lesson_shows_its_step(person: Person) -> None:
     assert person.home("learn")["partitions"].about.text().startswith("Step 3/")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("more", "note"), [(0, ". No shorter solution is known."), (1, "")])
 def test_only_the_best_known_count_earns_a_star(person: Person, more: int, note: str) -> None:
     count = best_known(read_file(find_lesson("half-is-enough"))) + more
@@ -49,6 +50,7 @@ def test_only_the_best_known_count_earns_a_star(person: Person, more: int, note:
     assert row.accessibleDescription() == f"Your best: {count} moves{note}"
 
 
+@pytest.mark.long
 def test_home_the_course_and_the_end_of_a_lesson_agree(person: Person) -> None:
     lessons = person.window.lessons
     lessons.progress.store.step_done("split-votes", FINISHED)
@@ -64,6 +66,7 @@ def test_home_the_course_and_the_end_of_a_lesson_agree(person: Person) -> None:
     assert names == [f"Next lesson: {title}", f"Start: 5 · {title}", f"Next: 5 · {title}"]
 
 
+@pytest.mark.long
 def test_the_way_back_from_a_challenge_leads_to_the_course(person: Person) -> None:
     person.home("learn")["repair"].click()
     person.window.findChild(LessonBar).course.click()

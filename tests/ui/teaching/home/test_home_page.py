@@ -42,6 +42,7 @@ def test_the_page_names_only_existing_commands_and_all_scenarios() -> None:
     assert SCENARIOS.keys() | WHITEBOARDS.keys() == shipped_scenarios().keys()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", PLANS)
 def test_a_tile_opens_a_shipped_class_plan(person: Person, name: str) -> None:
     person.home("classes")[name].click()
@@ -117,6 +118,7 @@ def test_enter_continues_the_begun_lesson(person: Person) -> None:
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("button", ["main", "way-back"])
 def test_the_open_lesson_keeps_its_run(person: Person, button: str) -> None:
     person.window.lessons.open("a-leader-falls")

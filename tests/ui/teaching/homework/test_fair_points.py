@@ -59,6 +59,7 @@ def crash(person: Person, *, wrong_server: bool) -> None:
     session.dispatch(Crash(leader))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("first_answer", [0, 1])
 def test_crashing_a_wrong_server_costs_no_point(person: Person, first_answer: int) -> None:
     steps = person.window.lessons.steps
@@ -77,6 +78,7 @@ def resume_first_item(person: Person) -> None:
     open_item(person, 0)
 
 
+@pytest.mark.long
 def test_resuming_keeps_the_point_of_a_task_and_gives_no_second_try(person: Person) -> None:
     lessons = person.window.lessons
     open_item(person, 0)
@@ -91,6 +93,7 @@ def test_resuming_keeps_the_point_of_a_task_and_gives_no_second_try(person: Pers
     assert before.points == 1
 
 
+@pytest.mark.long
 def test_an_answer_that_is_stored_as_wrong_is_not_called_no_mistake(person: Person) -> None:
     open_item(person, 1)
     person.window.lessons.steps.answer(0)
@@ -98,12 +101,14 @@ def test_an_answer_that_is_stored_as_wrong_is_not_called_no_mistake(person: Pers
     assert NO_MISTAKE not in Student(person).card.verdict.text()
 
 
+@pytest.mark.long
 def test_a_student_answers_alone_in_the_presenter_mode(person: Person) -> None:
     open_item(person, 1)
     person.window.context.actions["present"].trigger()
     assert Student(person).card.poll is None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("choice", "forfeits"), [("cancel", []), ("vote", ["class vote"])])
 def test_a_poll_takes_points_only_if_the_student_agrees(person: Person, choice, forfeits) -> None:
     open_item(person, 1)
@@ -112,6 +117,7 @@ def test_a_poll_takes_points_only_if_the_student_agrees(person: Person, choice, 
     assert [*state(person, 1).score.forfeits] == forfeits
 
 
+@pytest.mark.long
 def test_the_list_names_a_skipped_step(person: Person) -> None:
     open_item(person, 1)
     person.window.lessons.steps.go(1)
@@ -216,6 +222,7 @@ def test_another_assignment_gives_no_handout_of_a_running_test(
     assert not in_test.window.context.actions["handout"].isEnabled()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("lesson", "is_shown"), [("a-leader-falls", False), ("why-agree", True)])
 def test_a_class_plan_shows_no_open_homework(
     person: Person, tmp_path: Path, lesson: str, is_shown: bool

@@ -37,7 +37,7 @@ from tests.ui.user import Person
 __all__ = ["person"]  # fixtures
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_homework_gets_from_the_assignment_to_the_table(
     person: Person, qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -69,7 +69,7 @@ def test_homework_gets_from_the_assignment_to_the_table(
     assert [*csv.reader(table.splitlines())][1] == ["1815", "Zoë Ångström", "2"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_student_keeps_the_answers_in_a_corrected_assignment(
     person: Person, tmp_path: Path
 ) -> None:
@@ -101,7 +101,7 @@ def test_an_exercise_opens_in_write_raft(person: Person) -> None:
     assert person.window.panels["write-raft"].view.list.row.rule == "may_vote"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
     item = shown(person, ItemList).states[4].item
     open_item(person, 4)
@@ -111,7 +111,7 @@ def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
     assert item.is_lesson(person.window.lessons.run.lesson, "7")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("student", ["", "Ada"])
 @pytest.mark.parametrize("is_mine", [True, False])
 def test_work_without_a_name_is_taken_over_only_on_request(
@@ -161,7 +161,7 @@ def test_grading_can_be_canceled(
     assert "canceled" in person.status
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("choice", "left"), [("cancel", "1 question left"), ("show-solution", "")])
 def test_show_me_takes_points_only_if_the_student_agrees(
     person: Person, choice: str, left: str
@@ -233,14 +233,14 @@ def reasons(person: Person) -> list[str]:
     return [state.reason if state.reason in texts else "" for state in items.states]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_list_names_a_wrong_first_answer(person: Person) -> None:
     answer(person, 0, "Three")
     answer(person, 1, "Two")
     assert reasons(person) == ["", "Only first answers count, and 1 was wrong.", "", "", ""]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("number", [0, 2])
 def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
     open_item(person, number)

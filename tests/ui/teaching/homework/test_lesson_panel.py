@@ -43,6 +43,7 @@ def open_from_catalog(person: Person) -> None:
     assert person.window.lessons.open("split-votes")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("first", "verdict"), [("Three", "correct"), ("Five", "wrong")])
 def test_a_finished_question_shows_the_answer_that_counts(
     person: Person, first: str, verdict: str
@@ -97,6 +98,7 @@ def test_a_lesson_from_the_catalog_continues_after_the_assigned_step(person: Per
     assert Student(person).place.buttons.on.text() == "Next"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("choice", "left"), [("cancel", "1 question left"), ("skip", "")])
 def test_skipping_takes_points_only_if_the_student_agrees(
     person: Person, choice: str, left: str

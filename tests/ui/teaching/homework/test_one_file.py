@@ -66,6 +66,7 @@ def with_content(page: Path, content: str) -> Path:
     return page
 
 
+@pytest.mark.long
 def test_work_from_the_page_is_graded_with_the_teachers_file(person, tmp_path, text) -> None:
     person.drop(write_page(tmp_path, text))
     postpone_name(person)
@@ -119,6 +120,7 @@ def phrases_of(homework: Assignment) -> set[str]:
     return {" ".join(words[at : at + 5]) for at in range(len(words) - 4)}
 
 
+@pytest.mark.long
 def test_no_sentence_of_a_lesson_a_question_or_a_test_is_plain_text(tmp_path, monkeypatch) -> None:
     monkeypatch.setattr(quiz_pool, "POOL_SIZE", 1)
     items = "- 3 points: [A](lesson:a-leader-falls)\n- 2 points: [B](test:questions?questions=2)\n"

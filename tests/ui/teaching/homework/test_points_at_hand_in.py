@@ -42,6 +42,7 @@ def graded(person: Person, folder: Path) -> float:
     return score(person.window.homework.assignment, submission).total
 
 
+@pytest.mark.long
 def test_another_id_names_the_affected_item_before_saving(person: Person) -> None:
     identify(person, "Ada", "ab21")
     assert all(word in person.question().details for word in ("Quiz", "ab12", "ab21"))

@@ -42,6 +42,7 @@ def points_after(person: Person, answer: int) -> float:
     return state(person, 0).score.points
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("failure", FAILURES)
 def test_a_failed_try_before_the_homework_costs_nothing(person, tmp_path, failure) -> None:
     FAILURES[failure](study(person))
@@ -64,6 +65,7 @@ def test_a_reset_before_the_homework_is_not_reported(person, tmp_path) -> None:
     assert not submission_of(store, person.window.homework.assignment, "Ada", "7").left_out
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("title", ["Week", "Other"])
 def test_opening_homework_again_gives_no_second_try(person, tmp_path, title) -> None:
     receive(person, tmp_path)
@@ -73,6 +75,7 @@ def test_opening_homework_again_gives_no_second_try(person, tmp_path, title) -> 
     assert points_after(person, CORRECT) == 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("is_closed", "points"), [(True, 1), (False, 0)])
 def test_homework_begins_for_each_student_of_a_computer(
     person, tmp_path, is_closed, points
@@ -100,6 +103,7 @@ def test_homework_of_an_earlier_release_keeps_its_first_answers(person, tmp_path
     assert not state(person, 0).left
 
 
+@pytest.mark.long
 def test_a_locked_file_gives_no_second_try(person, tmp_path) -> None:
     receive(person, tmp_path)
     points_after(person, WRONG)

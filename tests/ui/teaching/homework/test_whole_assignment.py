@@ -30,7 +30,7 @@ title: Week 4
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("link", [b"test:personal-2", b"test:questions"])
 def test_the_teacher_gets_the_points_that_the_student_sees(
     qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, link: bytes

@@ -60,7 +60,7 @@ crash S5
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_steps_with_questions_can_cost_points(qtbot: QtBot, tmp_path: Path) -> None:
     homework = with_lessons(as_page(f"{HEAD}- 3 points: [Why?](lesson:why-agree)\n"))
     (tmp_path / "week.plan.md").write_bytes(homework.data)
@@ -121,9 +121,11 @@ def finish(person: Person) -> list[float]:
 
 @pytest.mark.slow
 class TestTasksCostNothing:
+    @pytest.mark.long
     def test_played(self, person: Person) -> None:
         assert finish(person) == [3]
 
+    @pytest.mark.long
     def test_shown(self, person: Person) -> None:
         give_answer(person.window, "Yes")
         person.window.lessons.steps.show_me()
@@ -131,12 +133,14 @@ class TestTasksCostNothing:
         assert run_of(person).current.question.question == "Does S3 run?"
         assert finish(person) == [3]
 
+    @pytest.mark.long
     def test_skipped(self, person: Person) -> None:
         give_answer(person.window, "Yes")
         person.window.lessons.steps.go(1)
         assert (run_of(person).number, person.is_asked()) == (0, False)
         assert finish(person) == [3]
 
+    @pytest.mark.long
     @pytest.mark.parametrize(
         "actions", [["crash S3"], ["crash S3", "crash S2"], ["crash S4", "crash S2"]], ids=str
     )
@@ -146,7 +150,7 @@ class TestTasksCostNothing:
         assert finish(person) == [3]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_played_task_keeps_the_wrong_answer_before_it(person: Person) -> None:
     give_answer(person.window, "No")
     press(person, buttons_of(person).on)
@@ -154,7 +158,7 @@ def test_a_played_task_keeps_the_wrong_answer_before_it(person: Person) -> None:
     assert finish(person) == [2]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_played_task_earns_nothing_in_other_homework(person: Person) -> None:
     finish(person)
     tries = first_tries(person.window.lessons.progress.store, run_of(person).lesson)

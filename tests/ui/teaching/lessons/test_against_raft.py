@@ -194,7 +194,7 @@ def offer(person: Person) -> QAbstractButton | None:
     return next((button for button in buttons if button.isVisible()), None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     person: Person, tmp_path: Path
 ) -> None:
@@ -216,7 +216,7 @@ def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     assert offer(person).text() == "Play my moves against Raft"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_closing_screen_has_the_offer_that_a_question_has_delayed(
     person: Person, tmp_path: Path
 ) -> None:

@@ -190,7 +190,7 @@ leader == S3
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_named", [True, False])
 def test_a_task_that_breaks_raft_names_the_rule_unless_the_bug_is_hidden(
     person: Person, tmp_path: Path, is_named: bool

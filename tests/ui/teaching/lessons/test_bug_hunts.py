@@ -51,6 +51,7 @@ def told(person: Person) -> str:
     return "\n".join(texts)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("found", HUNTS, ids=[found.name for found in HUNTS])
 @pytest.mark.usefixtures("shipped")
 def test_nothing_names_the_bug_before_the_student_has_repaired_it(
@@ -75,6 +76,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             assert bug in told(person)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("first_edition_course")
 def test_the_window_first_hides_a_bug_that_no_lesson_explains(qtbot: QtBot) -> None:
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
@@ -157,6 +159,7 @@ def test_a_closed_lesson_still_hides_the_bug(person: Person, tmp_path: Path) -> 
     assert person.session.moment.named_variants == ()
 
 
+@pytest.mark.long
 def test_the_student_compares_both_runs_and_then_gets_another_bug(
     person: Person, tmp_path: Path
 ) -> None:

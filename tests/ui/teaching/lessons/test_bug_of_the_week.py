@@ -52,6 +52,7 @@ def test_the_list_shows_the_progress_of_the_current_week(
     assert re.findall(r"\d+", following.accessibleDescription()) == ["10"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("week", range(1, len(weekly_bug.hunt_files()) + 1))
 def test_the_comparison_shows_an_effect_of_each_bug(person: Person, week: int) -> None:
     lessons = person.window.lessons

@@ -65,6 +65,7 @@ def test_the_list_follows_an_undo(person: Person) -> None:
     assert "S4 times out" not in words(person)
 
 
+@pytest.mark.long
 def test_a_shown_solution_earns_no_result(person: Person) -> None:
     person.window.lessons.steps.show_me()
     person.wait(30, frames=150)
@@ -87,12 +88,14 @@ def test_no_other_kind_of_move_happens(person: Person) -> None:
     assert not person.window.context.actions["read-from"].isEnabled()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_solved", [False, True])
 def test_the_story_of_the_rule_waits_for_the_win(person: Person, *, is_solved: bool) -> None:
     play(person, *(WIN if is_solved else ()))
     assert (open_rules(person.window.context).verdict is not None) == is_solved
 
 
+@pytest.mark.long
 def test_copying_the_solution_does_not_improve_an_earlier_result(person: Person) -> None:
     play(person, *WIN[:2], acts.Request("book Ann", 2), *WIN[2:])
     person.window.lessons.steps.show_me()
@@ -169,6 +172,7 @@ def card_menu(person: Person, server: int, *, by_right_click: bool) -> list[str]
     return texts
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("by_right_click", [False, True])
 def test_a_menu_during_an_animation_fits_the_result_of_the_move(
     person: Person, *, by_right_click: bool

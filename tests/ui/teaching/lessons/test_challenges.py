@@ -55,6 +55,7 @@ def best(person: Person, name: str) -> int:
     return progress.standing(shipped_ids(name)).best
 
 
+@pytest.mark.long
 def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     person: Person, qtbot: QtBot
 ) -> None:
@@ -97,6 +98,7 @@ def test_the_message_about_a_forbidden_action_disappears_before_the_action(
     assert "Not allowed" not in words(person)
 
 
+@pytest.mark.long
 def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -> None:
     start_challenge(person, "repair")
     click(place(person).buttons.show_me)

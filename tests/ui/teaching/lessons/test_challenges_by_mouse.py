@@ -17,7 +17,7 @@ from tests.teaching.lessons.challenge_variations import CHALLENGES, solution_cli
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
 from tests.ui.teaching.lessons.student import Student
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped")]
 
 
 def has_title(entry, title):

@@ -58,6 +58,7 @@ def to_the_question(person: Person) -> None:
 
 
 class TestBeforeAHall:
+    @pytest.mark.long
     def test_the_lesson_stays_beside_the_picture_and_its_words_are_larger(
         self, person: Person
     ) -> None:
@@ -82,6 +83,7 @@ class TestBeforeAHall:
 
 
 class TestAPoll:
+    @pytest.mark.long
     def test_hands_are_counted_and_stand_beside_the_models_answer(self, person: Person) -> None:
         person.press("F11")
         to_the_question(person)
@@ -95,6 +97,7 @@ class TestAPoll:
         assert result is not None
         assert [row.is_right for row in result.rows] == [at == right for at in range(3)]
 
+    @pytest.mark.long
     def test_it_can_be_had_in_the_window_too_and_be_left_again(self, person: Person) -> None:
         to_the_question(person)
         assert card(person).poll is None
@@ -103,6 +106,7 @@ class TestAPoll:
         person.window.command_actions["leave-mode"].trigger()
         assert len(card(person).choices) == 3
 
+    @pytest.mark.long
     @pytest.mark.parametrize("commands", [["poll"], ["leave-mode", "poll"], ["theme"], ["present"]])
     def test_the_numbers_stay(self, person: Person, commands: list[str]) -> None:
         to_the_question(person)
@@ -112,6 +116,7 @@ class TestAPoll:
             person.window.command_actions[command].trigger()
         assert [hands.value() for hands in card(person).poll.hands] == [0, 7, 0]
 
+    @pytest.mark.long
     def test_what_a_class_foretells_is_nobodys_progress(self, person: Person) -> None:
         person.press("F11")
         to_the_question(person)
@@ -120,6 +125,7 @@ class TestAPoll:
         assert lessons.run is not None
         assert lessons.progress.store.standing(lessons.run.lesson.ids).answered_questions == 0
 
+    @pytest.mark.long
     def test_a_class_that_votes_again_sees_both_results(self, person: Person) -> None:
         person.press("F11")
         to_the_question(person)
@@ -139,6 +145,7 @@ class TestAPoll:
         counts = [label.text() for label in result.findChildren(QLabel) if label.text().isdigit()]
         assert counts == ["9", "1", "8", "20", "7", "3"]
 
+    @pytest.mark.long
     def test_a_draw_is_answered_as_well(self, person: Person) -> None:
         person.press("F11")
         to_the_question(person)
@@ -147,6 +154,7 @@ class TestAPoll:
 
 
 class TestNotes:
+    @pytest.mark.long
     def test_they_are_shown_when_asked_for_and_follow_the_steps(self, person: Person) -> None:
         person.press("F11")
         note = person.window.presenter.note

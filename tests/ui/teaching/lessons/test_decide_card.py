@@ -44,6 +44,7 @@ def shown(window, kind):
     return window.panels["lessons"].view.findChild(kind)
 
 
+@pytest.mark.long
 def test_a_student_makes_three_decisions_in_a_row(window):
     for answer in (NO, YES, 2):
         window.lessons.steps.read_on()
@@ -115,6 +116,7 @@ def test_a_side_trip_can_be_watched_again(window):
     assert window.lessons.side_trips.is_away
 
 
+@pytest.mark.long
 def test_homework_does_not_name_the_missing_rule(window, monkeypatch):
     compare_endings(window, YES).leave()
     window.lessons.side_trips.show(*window.lessons.run.current.answers.values())
@@ -130,6 +132,7 @@ def what_if_buttons(window):
     return [button for button in buttons if button.text() == "What if I had not?"]
 
 
+@pytest.mark.long
 def test_what_if_is_offered_when_it_can_answer_no_open_question(window):
     for answer in (NO, YES, 2):
         assert not what_if_buttons(window)
@@ -198,12 +201,14 @@ def test_the_endings_show_each_response_to_a_client(window):
     ]
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_an_ending_marks_only_servers_that_it_names(window):
     endings = endings_of(window, "replicating-a-command", 6, 3)
     assert endings.yours.table.harm.tiles == {(3, 3)}
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_a_needless_deletion_ends_before_the_leader_repairs_it(window):
     endings = endings_of(window, "repairing-a-follower", 4, 1)
@@ -211,6 +216,7 @@ def test_a_needless_deletion_ends_before_the_leader_repairs_it(window):
     assert [side.table.rows[3].body.log.last_index for side in sides] == [0, 5]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way_out", ["lesson-next", "lesson-back", "lesson-reset", "home"])
 def test_the_stage_takes_the_answer_after_the_endings_were_left(window, qtbot, way_out):
     window.lessons.open("repairing-a-follower")

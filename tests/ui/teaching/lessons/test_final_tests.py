@@ -44,6 +44,7 @@ def test_a_class_takes_the_same_test_by_entering_its_number(person: Person) -> N
     assert run.lesson.name == name_of_test(NUMBER)
 
 
+@pytest.mark.long
 def test_the_list_of_lessons_continues_the_test_at_the_first_unanswered_question(
     person: Person,
 ) -> None:
@@ -59,6 +60,7 @@ def test_the_list_of_lessons_continues_the_test_at_the_first_unanswered_question
     assert run.number == 2
 
 
+@pytest.mark.long
 def test_the_result_counts_the_first_answers_and_names_the_lesson_to_repeat(
     person: Person, tmp_path: Path
 ) -> None:
@@ -76,6 +78,7 @@ def test_the_result_counts_the_first_answers_and_names_the_lesson_to_repeat(
     assert any("lesson:split-votes" in text for text in texts)
 
 
+@pytest.mark.long
 def test_a_test_is_generated_in_steps_so_that_the_window_does_not_freeze(
     person: Person, qtbot: QtBot
 ) -> None:

@@ -40,6 +40,7 @@ def is_whole(student):
     return QPushButton.text(student.place.findChild(FoldedLine)).endswith("END")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("link", ["fact:not crashed(S2)", "timer:S2"])
 def test_a_text_is_whole_until_its_link_fails(after_a_move, link):
     student = after_a_move(f"[S2 runs]({link}). ")

@@ -34,6 +34,7 @@ def places_with_name(person: Person) -> set[str]:
     return {place for place, text in texts.items() if any(name in text for name in names)}
 
 
+@pytest.mark.long
 def test_no_part_of_the_window_names_a_hidden_bug(qtbot: QtBot, tmp_path: Path) -> None:
     file = tmp_path / "hunt.md"
     file.write_text(WITH_BUG + STEPS, encoding="utf-8")
@@ -52,6 +53,7 @@ def test_no_part_of_the_window_names_a_hidden_bug(qtbot: QtBot, tmp_path: Path) 
         assert places_with_name(person) == {"badge", "tooltip", "screen reader", "rules"}
 
 
+@pytest.mark.long
 def test_a_closed_lesson_hides_no_bug(qtbot: QtBot, tmp_path: Path) -> None:
     file = tmp_path / "hunt.md"
     file.write_text(WITH_BUG + STEPS, encoding="utf-8")

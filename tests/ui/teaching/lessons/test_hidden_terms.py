@@ -51,7 +51,7 @@ def test_the_diagram_describes_no_term(session):
     assert not terms_in(summary(session.moment), *tips)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("panel", ["inspector", "why"])
 def test_a_panel_names_no_term(shared_window, session, panel):
     window = shared_window.open(session).window

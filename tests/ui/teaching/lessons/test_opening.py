@@ -59,6 +59,7 @@ def test_a_generated_lesson_is_remembered_by_its_name_and_is_no_recent_file(wind
     assert (preferences.last_opened, preferences.recent) == (name, recent)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "stored", ["final-test-12", str(shipped_folder() / "final-test-12.md")], ids=["name", "path"]
 )

@@ -83,6 +83,7 @@ def test_a_paragraph_after_a_task_waits_for_it(person: Person, file: Path) -> No
 
 
 class TestTheWholeWay:
+    @pytest.mark.long
     def test_by_mouse_foretelling_rightly(self, person: Person, place: LessonPanel) -> None:
         assert "S1 is the leader in term 2." in words(place)
         assert not can_go_on(place)
@@ -101,6 +102,7 @@ class TestTheWholeWay:
         assert person.window.context.get(HomeController).is_shown
         assert person.window.context.get(HomeController).page.sheet.id == "learn"
 
+    @pytest.mark.long
     def test_by_keys_foretelling_wrongly(self, person: Person, place: LessonPanel) -> None:
         crash_the_leader(person)
         person.press("Ctrl+PgDown")
@@ -411,6 +413,7 @@ def test_the_next_button_keeps_no_keys_when_it_is_greyed_out(
     assert place._page.hasFocus()
 
 
+@pytest.mark.long
 def test_after_an_answer_enter_opens_the_next_step(person: Person, place: LessonPanel) -> None:
     crash_the_leader(person)
     click(place.buttons.on)
@@ -595,6 +598,7 @@ class TestMarks:
         assert "Correct answer: 2." in card(view).verdict.text()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [(1366, 768), (1024, 700)])
 def test_next_stays_at_the_same_place(
     person: Person, tmp_path: Path, size: tuple[int, int]
@@ -817,6 +821,7 @@ def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(
     assert window.context.panel_widgets["state-machines"].isVisible()
 
 
+@pytest.mark.long
 def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open(
     qtbot: QtBot,
 ) -> None:

@@ -211,6 +211,7 @@ def test_the_last_passage_folds_when_the_student_plays_on(opened):
     assert unfolded(student) == "FIRST"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("text", [QUESTION, FACT], ids=["simulated", "fact"])
 @pytest.mark.parametrize("value", [0, 1], ids=["right", "wrong"])
 def test_prose_with_another_picture_waits_behind_an_explanation(opened, text, value):
@@ -223,6 +224,7 @@ def test_prose_with_another_picture_waits_behind_an_explanation(opened, text, va
     assert not student.person.state.hosts[2].is_up
 
 
+@pytest.mark.long
 def test_playback_stops_at_the_passage_that_waits(opened):
     student = opened(QUESTION + ACTION)
     answer(student)
@@ -231,6 +233,7 @@ def test_playback_stops_at_the_passage_that_waits(opened):
     assert unfolded(student) == "SECOND"
 
 
+@pytest.mark.long
 def test_show_me_ends_at_the_explanation_and_its_closing_words(opened):
     student = opened(QUESTION)
     student.place.lessons.steps.show_me()
@@ -278,6 +281,7 @@ def test_the_words_after_sliders_fold_when_the_sliders_move_on(opened, qtbot):
     assert unfolded(student) == "FIRST TASK SECOND"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("text", "head"),
     [
@@ -333,6 +337,7 @@ def test_a_role_has_no_label_before_its_step(opened):
     assert not student.run.staging.labels
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_wrong", [False, True])
 def test_only_a_wrong_decision_says_that_the_picture_follows_raft(opened, is_wrong):
     student = opened(REPAIR, REPAIR_HEAD)

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from tests.ui.teaching.lessons.student import at_step
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped")]
 
 
 def choose(path):

@@ -156,6 +156,7 @@ def load(person: Person, path: Path, text: str) -> None:
     delete_old_widgets()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("step", "clicks", "answer"),
     [

@@ -121,6 +121,7 @@ def test_absent_things_are_errors(broken):
     assert broken(links(*absent) + CRASH) == absent
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("link", "rest"),
     [
@@ -140,6 +141,7 @@ def test_a_link_to_a_hidden_server_is_no_error(broken):
     assert broken(links("server:S2", "card:S1") + block("watch", "hide: other_servers")) == []
 
 
+@pytest.mark.long
 def test_a_fact_is_tested_when_its_words_appear(window, lesson):
     body = f"[Before](fact:not crashed(S2)){CRASH}[After](fact:not crashed(S2))"
     [fault] = check_pointers(window, lesson(body))
@@ -171,6 +173,7 @@ def test_an_open_task_may_outlast_its_pointer(broken):
     assert broken("Text." + CRASH.replace("Crash S2.", "Crash S2, not [S3](timer:S3).")) == []
 
 
+@pytest.mark.long
 def test_a_fact_that_a_stray_move_breaks_is_a_warning(warning):
     assert "stray crash" in warning("Text." + CRASH + links("fact:up(S3)"))
 
@@ -188,10 +191,12 @@ def test_a_passage_that_reopens_beside_another_moment_is_a_warning(warning, monk
     assert "reopened" in warning(links("fact:up(S2)") + CRASH)
 
 
+@pytest.mark.long
 def test_a_question_that_fits_only_before_its_task_is_a_warning(warning):
     assert "timer:S2" in warning("Text." + CRASH + question("Why [this](timer:S2)?"))
 
 
+@pytest.mark.long
 def test_a_warning_does_not_fail_the_command(qapp, lesson):
     path = lesson("Text." + CRASH + links("fact:up(S3)")).path
     result = CliRunner().invoke(check, ["--json", str(path)])
@@ -199,6 +204,7 @@ def test_a_warning_does_not_fail_the_command(qapp, lesson):
     assert "up(S3)" in str(json.loads(result.stdout)[0]["warnings"])
 
 
+@pytest.mark.long
 def test_tasks_questions_explanations_and_hints_are_checked(broken):
     targets = [f"entry:{index}" for index in range(5, 10)]
     task, hint, *asked = (links(target).strip() for target in targets)
@@ -206,6 +212,7 @@ def test_tasks_questions_explanations_and_hints_are_checked(broken):
     assert broken("Text." + body) == targets
 
 
+@pytest.mark.long
 def test_the_question_of_a_decision_is_checked(broken):
     decision = "```{decide} Does [this](entry:9) count?\nmessage: RequestVote S2 -> S3\n```"
     assert broken("Text." + block("do", "timeout S2") + decision) == ["entry:9"]
@@ -275,6 +282,7 @@ REWORDED = (
 )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("wrong", [(), ("text:S2 leader", "value:S1 x=1")])
 def test_only_a_quote_of_a_reworded_text_is_a_warning(qapp, lesson, wrong):
     result = CliRunner().invoke(check, ["--json", str(lesson(links(*REWORDED, *wrong)).path)])
@@ -300,6 +308,7 @@ def test_a_pointer_at_what_a_state_machine_lacks_is_only_a_warning(window, lesso
     assert {*map(type, check_pointers(window, lesson(body, head)))} == {PointerWarning}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("start", "server"), [("", ""), ("  elect S1\n", "S3 ")])
 def test_lose_or_hold_points_at_the_arrows_and_their_key(broken, start, server):
     head = f"---\ntitle: Arrows\nservers: 3\nchallenge: true\nstart: |\n  whiteboard on\n{start}---\n# Look\n"

@@ -36,6 +36,7 @@ def opened(person: Person, tmp_path: Path):
     return open_lesson
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("detour", "points"),
     [

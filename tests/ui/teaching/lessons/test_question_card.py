@@ -61,6 +61,7 @@ def test_after_an_extra_crash_a_question_takes_no_answer(person, opened):
     assert not person.window.lessons.run.current.answers
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("crashed", [(5, 4), (1,)])
 def test_after_the_way_back_an_answer_gets_its_verdict(person, opened, crashed):
     place = opened(ANY_FOLLOWER)
@@ -83,6 +84,7 @@ def test_next_ends_a_detour_and_says_so(person, opened):
     assert not runs(person, 1)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("enlarged", [False, True])
 def test_question_verdict_and_explanation_stay_in_view(person, opened, enlarged):
     wrong = "".join(f"- Answer {n} {'word ' * 12}`if term == 9{n}`\n" for n in range(7))

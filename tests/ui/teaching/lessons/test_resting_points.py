@@ -36,6 +36,7 @@ def after_task(shared_window, tmp_path):
     return controller
 
 
+@pytest.mark.long
 def test_a_finished_task_marks_no_unrelated_message(after_task):
     assert after_task.session.moment.state.flights
     assert after_task.point.subject.messages == set()

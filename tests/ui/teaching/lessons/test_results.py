@@ -8,7 +8,7 @@ from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import lesson_file
 from tests.ui.teaching.lessons.student import at_step, look_ahead
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 @pytest.fixture

@@ -48,6 +48,7 @@ def reopen(lessons: LessonController):
     return lessons.run
 
 
+@pytest.mark.long
 def test_the_run_has_the_actions_and_the_displayed_time(lessons) -> None:
     session = lessons.run.session
     session.dispatch(Crash(3))
@@ -94,6 +95,7 @@ def test_a_finished_lesson_opens_at_its_start(in_step_2) -> None:
     assert reopen(in_step_2).number == 0
 
 
+@pytest.mark.long
 def test_starting_again_keeps_the_points(in_step_2) -> None:
     in_step_2.start_again()
     assert (reopen(in_step_2).number, earned(in_step_2)) == (0, 1)

@@ -38,6 +38,7 @@ def release(person: Person, *, is_heartbeat: bool = False) -> None:
     person.press("G")
 
 
+@pytest.mark.long
 def test_a_link_in_a_lesson_leads_to_the_mistake(person: Person) -> None:
     Student(person, "off-by-one")
     person.window.lessons.follow_link("variant:no_sessions")
@@ -45,6 +46,7 @@ def test_a_link_in_a_lesson_leads_to_the_mistake(person: Person) -> None:
     assert person.window.panels["rules"].view.changes == ("no_sessions",)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("lesson", "step", "keys"),
     [
@@ -66,6 +68,7 @@ def test_a_task_can_be_done_with_these_keys(
     assert student.is_done
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 def test_next_waits_for_the_whole_measurement_of_the_right_graph(
     person: Person, monkeypatch: pytest.MonkeyPatch
@@ -112,6 +115,7 @@ def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> N
     assert Student(person).run.current.step.id == "clocks-that-drift"
 
 
+@pytest.mark.long
 def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Person) -> None:
     Student(person, "why-agree").go_to("three-copies")
     person.press("C")

@@ -97,6 +97,7 @@ def test_the_next_step_uncovers_the_stage(person):
     assert not cover.isVisible()
 
 
+@pytest.mark.long
 def test_a_slide_goes_to_the_next_prepared_position_after_a_free_move(person, tmp_path):
     place = panel(person)
     (tmp_path / "class.plan.md").write_text(plan_text(), encoding="utf-8")

@@ -39,6 +39,7 @@ def test_an_answer_in_the_past_keeps_the_violation_of_a_hunt(opened):
     assert run.session.violations
 
 
+@pytest.mark.long
 def test_the_proof_comes_with_the_verdict_on_a_wrong_decision(opened):
     student = opened(REPAIR + PROOF, REPAIR_HEAD)
     lessons = student.place.lessons
@@ -49,6 +50,7 @@ def test_the_proof_comes_with_the_verdict_on_a_wrong_decision(opened):
     assert any(card.isVisible() for card in student.place.findChildren(ProofCard))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("added", [PROOF, ""], ids=["new", "earlier"])
 def test_the_newest_line_of_a_long_proof_is_in_view(opened, added):
     student = opened(f"# A\n\nText.\n{PROOF * 50}\n# B\n\nText.\n{added}", BOARD)
@@ -65,6 +67,7 @@ def test_each_line_of_a_long_proof_is_below_the_previous_one(opened):
         assert first.mapToGlobal(QPoint(0, first.height())).y() <= second.mapToGlobal(QPoint()).y()
 
 
+@pytest.mark.long
 def test_the_answer_comes_by_itself_after_a_skipped_move(opened):
     question = "```{predict} Who leads?\nanswer: leader\nwithin: 1 s\n```\n"
     moves = "```{do}\ncopy S1 -> S2\nelect S2 with S1 S3\n```\n"

@@ -87,6 +87,7 @@ def test_a_student_is_added_and_chosen_from_the_map(person: Person) -> None:
     assert person.window.looks.preferences.student == "Ada"
 
 
+@pytest.mark.long
 def test_each_student_has_a_standing_of_their_own(person: Person) -> None:
     add(person, "Ada")
     complete_steps(progress(person), "why-agree")
@@ -130,6 +131,7 @@ def test_removing_asks_first_and_cancelling_keeps_all(person: Person) -> None:
     assert progress(person).student == ""
 
 
+@pytest.mark.long
 def test_one_lesson_can_be_begun_as_if_for_the_first_time(person: Person) -> None:
     for lesson in ("why-agree", "a-leader-falls"):
         complete_steps(progress(person), lesson)
@@ -153,6 +155,7 @@ def test_all_lessons_can_be_and_enter_alone_forgets_nothing(person: Person) -> N
     assert not steps_done(person, "why-agree")
 
 
+@pytest.mark.long
 def test_what_one_has_done_is_forgotten_from_the_map_and_from_the_list(person: Person) -> None:
     complete_steps(progress(person), "why-agree")
     complete_steps(progress(person), "split-votes")

@@ -39,6 +39,7 @@ def test_the_main_button_plays_a_task_that_only_needs_time(shared_window: Shared
     assert student.run.current.is_done
 
 
+@pytest.mark.long
 def test_a_detour_is_undone_and_a_good_action_plays_on(
     shared_window: SharedWindow, tmp_path: Path
 ) -> None:
@@ -78,6 +79,7 @@ def test_hints_follow_the_moves(shared_window: SharedWindow, tmp_path: Path) -> 
     assert "S3 times out" in visible_text(student)
 
 
+@pytest.mark.long
 def test_a_move_during_the_previous_move_is_undone_alone(
     shared_window: SharedWindow, tmp_path: Path
 ) -> None:

@@ -44,6 +44,7 @@ def student_with_task(shared_window: SharedWindow, tmp_path: Path):
     return begin
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("condition", "keys"),
     [
@@ -70,6 +71,7 @@ def test_a_response_is_dropped_by_hand(student_with_task) -> None:
     assert student.is_done
 
 
+@pytest.mark.long
 def test_a_planned_partition_creates_two_leaders(student_with_task) -> None:
     student = student_with_task("leaders == 2")
     student.press("X")

@@ -38,6 +38,7 @@ def solution(run):
     return [*map(action_of, solution_of(run.current))]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("title", ABOUT_TICKETS)
 def test_the_goal_and_the_stage_agree_after_each_move(title):
     for run, moves in variations(BY_TITLE[title], runs(20, VARIATIONS)):

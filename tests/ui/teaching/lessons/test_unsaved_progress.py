@@ -49,6 +49,7 @@ def rows(base: sqlite3.Connection) -> dict[str, int]:
     return {table: len(base.execute(f"SELECT * FROM {table}").fetchall()) for table in ALL_ROWS}
 
 
+@pytest.mark.long
 def test_work_is_written_without_a_further_action(person, lock, qtbot) -> None:
     lock.rollback()
     qtbot.waitUntil(lambda: rows(lock) == ALL_ROWS, timeout=10_000)

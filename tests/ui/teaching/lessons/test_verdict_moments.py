@@ -84,6 +84,7 @@ def check_tally(moment, decision):
         assert any(row.empty for row in tally.rows) == waits
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("lesson", "number"), DECISIONS)
 def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, lesson, number):
     open_step(person, lesson, number)
@@ -97,6 +98,7 @@ def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, 
         assert largest == explanation_of(answer)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("lesson", "number", "compared"),
     [
@@ -117,6 +119,7 @@ def test_a_verdict_outlines_the_compared_entries(person, lesson, number, compare
         assert outlines == [box.grown(OUTLINE, OUTLINE) for box in boxes]
 
 
+@pytest.mark.long
 def test_the_explanation_is_away_only_while_the_consequence_is_shown(person):
     trips = open_step(person, *DECISIONS[0]).side_trips
     explanation = explanation_of(decide(person, is_right=False))

@@ -93,6 +93,7 @@ def test_a_server_is_selected_until_the_step_ends(person: Person, tmp_path: Path
     assert not person.window.controller.selected_server
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("blocks", [PAUSE + QUESTION, QUESTION + PAUSE], ids=["before", "after"])
 def test_playback_pauses_at_an_answer_although_a_task_follows(
     person: Person, tmp_path: Path, blocks: str

@@ -51,7 +51,7 @@ def shows(student, text):
     return any(text in label.text() for label in student.place.findChildren(QLabel))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_task_waits_for_the_futures_that_it_names(person):
     student = Student(person, "was-it-luck")
     student.go_to("draw-the-timers-again")
@@ -66,7 +66,7 @@ def test_a_task_waits_for_the_futures_that_it_names(person):
     student.go_on()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
     student = Student(person, "was-it-luck")
     student.go_to("which-entries-survive")
@@ -82,7 +82,7 @@ def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
     student.go_on()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("step", "server", "row", "text", "answer"),
     [

@@ -65,6 +65,7 @@ def test_a_task_is_hidden_while_its_history_plays(person):
     assert {card.accessibleName() for card in cards} == {"Watch"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("step", "name", "has_moves"),
     [
@@ -112,11 +113,13 @@ def test_only_the_keyboard_shows_the_focus_frame(person, reason, has_frame):
     assert (view.grab().toImage() != plain) == has_frame
 
 
+@pytest.mark.long
 def test_a_history_leads_to_its_decision_without_another_click(person):
     play_until(person, 4, "play-1")
     assert person.window.lessons.run.shown_decision is not None
 
 
+@pytest.mark.long
 def test_work_in_the_window_gets_all_points(person):
     play_until(person, 6, "play-1")
     lessons = person.window.lessons
@@ -127,6 +130,7 @@ def test_work_in_the_window_gets_all_points(person):
     assert [answer.is_right for answer in replayed.answers.values()] == 5 * [True]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("step", [0, 1, 3])
 def test_show_me_plays_to_the_end_of_the_step(person, step):
     lessons = person.window.lessons
@@ -153,10 +157,12 @@ def side_trip(person):
     return review
 
 
+@pytest.mark.long
 def test_a_side_trip_offers_no_moves(side_trip):
     assert side_trip.story.run.moment.staging.hides_moves
 
 
+@pytest.mark.long
 def test_next_is_the_main_button_only_after_a_side_trip(person, side_trip):
     assert panel(person).buttons.on.property("primary") == "false"
     side_trip.leave()

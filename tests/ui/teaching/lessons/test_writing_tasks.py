@@ -142,6 +142,7 @@ def test_a_step_with_other_work_links_to_the_exercise_at_its_end(
     assert not exercise.findChild(WritingCard).isHidden()
 
 
+@pytest.mark.long
 def test_after_a_counterexample_the_lesson_continues(
     person: Person, show: Show, qtbot: QtBot
 ) -> None:

@@ -61,6 +61,7 @@ def task_text(person: Person) -> str:
     return " ".join(label.text() for label in card.findChildren(QLabel))
 
 
+@pytest.mark.long
 def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: QtBot) -> None:
     home, store = person.window.home, person.window.lessons.progress.store
     open_round(person, qtbot, person.home("practice")["main"])
@@ -93,6 +94,7 @@ def test_a_mixed_sitting_does_not_name_the_rule(person: Person, qtbot: QtBot) ->
     assert person.window.lessons.run.lesson.title == "Practice"
 
 
+@pytest.mark.long
 def test_a_round_stores_only_its_first_answer(person: Person, qtbot: QtBot) -> None:
     window, store = person.window, person.window.lessons.progress.store
     open_round(person, qtbot, person.home("practice/saving")["main"])
@@ -107,6 +109,7 @@ def test_a_round_stores_only_its_first_answer(person: Person, qtbot: QtBot) -> N
     assert not window.filing.is_modified
 
 
+@pytest.mark.long
 def test_after_a_wrong_answer_the_message_arrives_and_the_consequence_is_offered(
     person: Person, qtbot: QtBot
 ) -> None:
@@ -150,6 +153,7 @@ def test_esc_leads_from_a_rule_to_its_row_in_the_map(person: Person) -> None:
     assert person.window.focusWidget().objectName() == "practice/saving"
 
 
+@pytest.mark.long
 def test_a_suspected_rule_leads_to_its_case_which_is_not_stored(person: Person) -> None:
     reviews = person.window.lessons.progress.store.reviews
     for number in (1, 4):
@@ -161,6 +165,7 @@ def test_a_suspected_rule_leads_to_its_case_which_is_not_stored(person: Person) 
     assert len(reviews.all()) == 2
 
 
+@pytest.mark.long
 def test_a_suspected_rule_leads_to_its_verdict(person: Person) -> None:
     reviews = person.window.lessons.progress.store.reviews
     for number in (1, 4):
@@ -192,6 +197,7 @@ def test_the_answer_marks_the_entries_of_impossible_logs(person: Person, qtbot: 
     assert marked() == draw_puzzle(OCCUR, 2, 1).tiles != set()
 
 
+@pytest.mark.long
 def test_puzzles_get_harder_after_two_successes(person: Person, qtbot: QtBot) -> None:
     lessons = person.window.lessons
     open_round(person, qtbot, person.home("practice")[f"puzzle/{OCCUR}"])
@@ -203,6 +209,7 @@ def test_puzzles_get_harder_after_two_successes(person: Person, qtbot: QtBot) ->
     assert lessons.run.lesson.title == "Puzzle, level 2 of 3"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("detour", [(), ("crash S1", "restart S1")])
 def test_a_puzzle_counts_only_within_its_moves(person: Person, qtbot: QtBot, detour) -> None:
     open_round(person, qtbot, person.home("practice")[f"puzzle/{LOSE}"])
@@ -211,6 +218,7 @@ def test_a_puzzle_counts_only_within_its_moves(person: Person, qtbot: QtBot, det
     assert ("You used 4 moves" in task_text(person)) == bool(detour)
 
 
+@pytest.mark.long
 def test_the_task_says_that_its_moves_are_spent_until_a_restart(
     person: Person, qtbot: QtBot
 ) -> None:
@@ -224,6 +232,7 @@ def test_the_task_says_that_its_moves_are_spent_until_a_restart(
     assert task_text(person).endswith("0 of 2.")
 
 
+@pytest.mark.long
 def test_the_main_button_plays_the_answer_to_a_puzzle(person: Person, qtbot: QtBot) -> None:
     lessons = person.window.lessons
     open_round(person, qtbot, person.home("practice")[f"puzzle/{WINNERS}"])
@@ -242,6 +251,7 @@ def test_a_shown_solution_does_not_solve_a_puzzle(person: Person, qtbot: QtBot) 
     assert person.window.home.practice.puzzle_results(LOSE) == [False]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("has_ended", [False, True])
 @pytest.mark.parametrize("way_out", ["next round", "restart"])
 def test_the_stage_takes_the_answer_after_a_consequence_was_left(

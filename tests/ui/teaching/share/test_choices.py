@@ -95,7 +95,7 @@ def test_an_added_choice_plays_what_the_action_does_in_the_window():
     assert stretch.moment(stretch.end.count).state.hosts == session.moment.state.hosts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_added_choices_do_not_change_the_session(tmp_path):
     session = session_of(BRANCHES)
 
@@ -141,7 +141,7 @@ def test_impossible_choices_are_refused(text, cause):
         with_faults(session_of(text), 500)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_export_adds_choices(tmp_path):
     run, out = tmp_path / "run.raft", tmp_path / "run.html"
     run.write_text(f"raft 1\n{QUIET}", encoding="utf-8")
@@ -151,7 +151,7 @@ def test_export_adds_choices(tmp_path):
     assert (fork["at"][1], len(fork["choices"])) == (ms(80), 6)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("most", "warning"), [(6, True), (40, False)])
 def test_export_says_if_the_page_omits_choices(tmp_path, monkeypatch, most, warning):
     monkeypatch.setattr(run_choices, "MAX_CHOICES", most)

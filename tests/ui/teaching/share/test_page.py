@@ -90,7 +90,7 @@ class TestContents:
             h.server for h in hosts.values()
         ]
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("secret", ["late=2", "afterwards", "a private note"])
     def test_a_part_contains_no_later_events_and_no_other_branches(self, out, secret):
         assert secret in everything_in(write_page(out, whole(crash())))
@@ -121,7 +121,7 @@ class TestContents:
         assert VARIANTS["no_log_check"].title not in text
         assert "hidden-" not in text
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("times", [(), (ms(560), ms(640))])
     def test_a_comparison_opens_with_both_sides(self, out, times):
         session = reopened(write_page(out, whole(open_session("lost-entry"), *times)))
@@ -281,7 +281,7 @@ class TestWindow:
         assert passage["asked"][1] == ms(155)
         assert passage["correct"] in (2, 3)
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_share_adds_choices_at_the_current_time(self, person, out):
         dialog = self.dialog(person)
         dialog.form.faults.setChecked(True)

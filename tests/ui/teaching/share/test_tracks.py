@@ -204,7 +204,7 @@ def logs_of_window(frame):
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("run", [*SCRIPTS.values(), *FILES], ids=[*SCRIPTS, *FILES])
 def test_the_stage_equals_that_of_the_window_after_each_event(run):
     stretch, drawings = stretch_of(run), Keys()
@@ -309,7 +309,7 @@ def written(drawings: Drawings, number: int) -> list[str]:
     return [re.sub(r"\d+", lambda old: (changes or {}).get(old[0], old[0]), text) for text in texts]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms():
     terms = "".join(f"at {100 * at}ms timeout S{at}\n" for at in range(1, 9))
     stretch, drawings = stretch_of(f"cluster 9\nrequests every 30ms\n{terms}at 900ms"), Compared()

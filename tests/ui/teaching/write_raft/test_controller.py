@@ -52,7 +52,7 @@ def test_code_runs_only_after_the_user_has_confirmed_the_file(
     assert lab(person).path == file
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_wrong_rule_opens_beside_the_correct_rule(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
@@ -109,7 +109,7 @@ def test_a_comparison_names_the_rule_as_the_first_cause(person: Person) -> None:
     assert DIFFERENT_RULES in texts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_starting_code_of_a_rule_is_added_once(person: Person, tmp_path: Path) -> None:
     file = tmp_path / "raft.py"
     lab(person).create_file(file, nothing)

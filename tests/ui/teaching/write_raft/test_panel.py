@@ -238,7 +238,7 @@ def test_the_cluster_continues_with_the_correct_rule_if_a_rule_does_not_end(
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
     person: Person,
     tmp_path: Path,
@@ -277,7 +277,7 @@ def test_watching_a_wrong_rule_leads_back_to_the_cluster(
     assert person.window.controller.comparing.beside is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_esc_leaves_the_comparison_and_then_the_counterexample(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -377,7 +377,7 @@ def test_the_panel_can_continue_with_the_last_file(
     assert trials
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_reported_as_opened", [True, False])
 def test_edit_names_the_file_until_it_is_saved(
     person: Person, tmp_path: Path, trials: object, monkeypatch, is_reported_as_opened: bool
@@ -449,7 +449,7 @@ class TestDuel:
         assert len(person.state.hosts) == 4
         assert lab(person).path is None
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("before", ["list", "lesson"])
     def test_a_duel_opens_in_front(self, person: Person, tmp_path: Path, before: str) -> None:
         (tmp_path / "duel.py").write_text(Duel("may_vote", self.ALWAYS).text)

@@ -57,6 +57,7 @@ def test_an_arrow_key_moves_the_slider_and_not_the_time(person):
     assert (page.sheet.controller.positions, person.session.time_us) == ((2, 0), 0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", shipped_studies())
 def test_a_click_opens_a_copy_of_the_run_at_that_time(person, qtbot, name):
     page = open_page(person)

@@ -12,7 +12,7 @@ from tests.ui.stage.logs.tables import moments
 from tests.ui.stage.random_runs import random_run, random_sale
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_a_table_does_not_depend_on_the_earlier_ones(seed):
     random, builder = Random(seed), RowBuilder()

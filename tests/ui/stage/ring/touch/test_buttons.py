@@ -184,6 +184,7 @@ def button_places(person: Person) -> dict[QWidget, QRect]:
     return {button: QRect(button.mapTo(person.window, QPoint()), button.size()) for button in shown}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_leader", [True, False])
 @pytest.mark.parametrize("offer", ["compact", "pause-server", "crash"])
 def test_no_other_button_slides_under_the_pointer(

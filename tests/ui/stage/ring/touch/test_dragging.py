@@ -123,6 +123,7 @@ def test_dragging_changes_only_the_plan_while_a_partition_is_planned(person: Per
     assert not sides(person)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("onto_card", [False, True])
 @pytest.mark.parametrize(
     ("moves", "move"),

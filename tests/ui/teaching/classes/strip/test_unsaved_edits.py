@@ -75,6 +75,7 @@ def crash(person, qtbot, tmp_path):
     return crash_and_restore
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
 def test_the_class_reads_the_typed_signs(person, strip):
     text = "*a* `b` [c](card:S1) {window: d} &amp;"
@@ -103,6 +104,7 @@ def test_closing_after_saving_a_lesson_offers_the_slide(person, strip):
     assert titles(person.window.class_plans.path) == ["Mine"]
 
 
+@pytest.mark.long
 def test_a_full_plan_leaves_the_strip_open(person, strip):
     person.window.class_plans.add(*[Slide(1, "A")] * MAX_SLIDES)
     strip.submit()
@@ -136,6 +138,7 @@ def test_a_refused_change_keeps_what_was_typed_meanwhile(strip):
     assert (strip.edits.draft.slide.title, strip.message.text()) == ("Later", "No.")
 
 
+@pytest.mark.long
 def test_a_plan_that_opens_meanwhile_keeps_its_slides_and_gets_the_edit(person, strip, tmp_path):
     strip.submit()
     edit_slide(person.window.context, person.window.class_plans, 0)
@@ -145,6 +148,7 @@ def test_a_plan_that_opens_meanwhile_keeps_its_slides_and_gets_the_edit(person, 
     assert titles(tmp_path / "class.plan.md") == ["Predict", "Changed", "On paper."]
 
 
+@pytest.mark.long
 def test_the_draft_comes_back_with_the_run(person, strip, crash):
     ask_at_last_decision(strip)
     strip.row.card_at(0).sentence.setPlainText("Half a sent")
@@ -155,6 +159,7 @@ def test_the_draft_comes_back_with_the_run(person, strip, crash):
     assert (story.votes, person.session.moment.state.hosts) == (votes, hosts)
 
 
+@pytest.mark.long
 def test_a_restored_edit_replaces_its_slide(person, strip, crash):
     strip.submit()
     path = person.window.class_plans.path
@@ -166,6 +171,7 @@ def test_a_restored_edit_replaces_its_slide(person, strip, crash):
     assert titles(path) == ["Changed"]
 
 
+@pytest.mark.long
 def test_the_home_page_does_not_cover_the_plan_of_a_restored_edit(person, strip, crash):
     strip.submit()
     person.window.class_plans.show.open(0)
@@ -175,6 +181,7 @@ def test_the_home_page_does_not_cover_the_plan_of_a_restored_edit(person, strip,
     assert not person.window.home.is_shown
 
 
+@pytest.mark.long
 def test_the_draft_of_a_what_if_comes_back(person, strip, crash):
     strip.submit()
     show = person.window.class_plans.show
@@ -189,6 +196,7 @@ def test_the_draft_of_a_what_if_comes_back(person, strip, crash):
     assert (part.slide.title, part.moment_at(-1).state.hosts[2].is_up) == ("What if", False)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("strip")
 @pytest.mark.parametrize(
     "damage",

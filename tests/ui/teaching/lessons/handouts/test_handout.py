@@ -115,7 +115,7 @@ class TestThePage:
         step += "until in_flight(RequestVote) > 0 within 1s\n```\n"
         assert "RequestVote" in plain(handout(lesson(step + question())))
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
         read = sample("split-votes")
         assert "Your answer: ___" in handout(read)
@@ -137,7 +137,7 @@ class TestThePage:
         assert page.count("data:image/png;base64,") == 1
         assert "[none]" in page
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("name", ["why-agree", "what-is-committed", "split-votes"])
     def test_each_question_of_a_lesson_has_an_answer(self, name: str) -> None:
         read = sample(name)
@@ -163,7 +163,7 @@ class TestEarlierAnswers:
         "\n# Summary\n\nConclusion.\n"
     )
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("text", ["Afterwards.", "Second title", "Conclusion."])
     def test_only_the_solutions_contain_a_text_that_can_state_an_answer(self, text: str) -> None:
         *sheets, solutions = pages_of(handout(lesson(self.STEPS), answers=True))
@@ -176,7 +176,7 @@ class TestEarlierAnswers:
         assert "Setup one." in first
         assert "Setup two." in second
 
-    @pytest.mark.slow
+    @pytest.mark.long
     @pytest.mark.parametrize("text", ["Recap.", "Between.", "Definition."])
     def test_each_text_that_leads_to_a_question_follows_the_previous_page(self, text: str) -> None:
         steps = (
@@ -326,7 +326,7 @@ class TestABriefHandout:
 
 
 class TestTheCommandLine:
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_it_writes_a_pdf(self, qtbot: QtBot, tmp_path: Path) -> None:
         out = tmp_path / "out.pdf"
         assert run("a-leader-falls", str(out)) == (0, f"The handout was saved to {out}.\n")
@@ -375,7 +375,7 @@ class TestTheWindow:
     def test_there_is_none_without_a_lesson(self, person: Person) -> None:
         assert not person.window.command_actions["handout"].isEnabled()
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_the_chosen_file_type_can_add_the_model_answers(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -392,7 +392,7 @@ class TestTheWindow:
         choose_file(person, tmp_path / "class")
         assert (tmp_path / "class.pdf").read_bytes().startswith(b"%PDF")
 
-    @pytest.mark.slow
+    @pytest.mark.long
     def test_a_place_that_cannot_be_written_is_reported(
         self, person: Person, tmp_path: Path
     ) -> None:

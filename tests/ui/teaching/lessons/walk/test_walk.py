@@ -20,6 +20,7 @@ pytestmark = [
 ]
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shared_plots")
 def test_a_lesson_passes_all_checks_on_the_way_to_its_end(shared_window, found):
     person, faults = shared_window.open(Session.of_settings(Settings())), []
@@ -30,5 +31,6 @@ def test_a_lesson_passes_all_checks_on_the_way_to_its_end(shared_window, found):
     assert not faults, "\n".join(faults)
 
 
+@pytest.mark.long
 def test_no_step_is_estimated_to_need_scrolling(found):
     assert find_long_steps(found.lesson) == []

@@ -41,10 +41,12 @@ def panel_of(window):
     return window.panels["lessons"].view
 
 
+@pytest.mark.long
 def test_the_unspoiled_lesson_passes(failed_checks):
     assert failed_checks() == set()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("check", "spoil"),
     [
@@ -69,12 +71,14 @@ def test_symbols_on_top_of_each_other_are_noticed(failed_checks, monkeypatch):
     assert failed_checks(spoil=spoil) == {checks.StageShowsItsPoint}
 
 
+@pytest.mark.long
 def test_a_caption_is_noticed(failed_checks):
     assert checks.OnlyTheColumnSpeaks in failed_checks(
         spoil=lambda window: window.below_stage.show()
     )
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_the_first_lesson_fails_if_nothing_folds(shared_window, monkeypatch):
     def unfolded(run):
@@ -88,6 +92,7 @@ def test_the_first_lesson_fails_if_nothing_folds(shared_window, monkeypatch):
     assert any(walk.faults([checks.WordsPointAtWhatIsDrawn]))
 
 
+@pytest.mark.long
 def test_a_whole_text_with_a_stale_link_is_noticed(failed_checks, monkeypatch):
     monkeypatch.setattr(StepPage, "_holds", lambda *_: True)
     body = "\n# Crash\n\n[S1 runs](fact:not crashed(S1)).\n\n"
@@ -102,6 +107,7 @@ def test_a_step_that_is_not_stored_is_noticed(failed_checks, monkeypatch):
     assert failed_checks(spoil=spoil) == {checks.AllStepsAreStored}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "words",
     [

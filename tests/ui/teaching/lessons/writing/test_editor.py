@@ -47,7 +47,7 @@ def write_lesson(person: Person) -> None:
     person.window.command_actions["write-lesson"].trigger()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_command_opens_a_lesson_from_the_run(person: Person, editor: LessonEditor) -> None:
     time_us = person.session.time_us
     person.press("Alt+Shift+E")
@@ -55,7 +55,7 @@ def test_the_command_opens_a_lesson_from_the_run(person: Person, editor: LessonE
     assert (person.window.lessons.path, person.session.time_us) == (editor.path, time_us)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_editor_says_if_the_run_is_not_the_start(person: Person, editor: LessonEditor) -> None:
     person.session.history.hidden_variants = frozenset({"no_log_check"})
     write_lesson(person)
@@ -85,7 +85,7 @@ def test_the_window_gets_its_room_back_from_the_editor(
     assert person.window.contentsMargins().left() == 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_command_edits_an_open_own_lesson(
     person: Person, editor: LessonEditor, file: Path
 ) -> None:
@@ -126,7 +126,7 @@ def test_ctrl_s_reloads_the_lesson_at_the_same_step(
     assert (lessons.path, lessons.run.number) == (file, 1)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("buttons", [["step"], ["step", "question"], ["step", "task"]])
 def test_the_buttons_insert_correct_parts(
     editor: LessonEditor, file: Path, buttons: list[str]
@@ -150,7 +150,7 @@ def test_a_click_on_an_error_goes_to_its_line(editor: LessonEditor, file: Path) 
     assert editor.text.textCursor().block().text() == "crashd(S1)"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_process_finds_the_warnings(qtbot: QtBot, person: Person, tmp_path: Path) -> None:
     (tmp_path / "long.md").write_text(TEXT + "\n# Long\n\n" + "word " * 61, encoding="utf-8")
     edit_lesson(person.window.context, tmp_path / "long.md")
@@ -181,7 +181,7 @@ def test_line_endings_and_no_break_spaces_stay(editor: LessonEditor, file: Path)
     assert file.read_bytes() == data
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("closed", ["editor", "window"])
 @pytest.mark.parametrize("answer", ["save", "discard", "cancel"])
 def test_closing_asks_about_unsaved_text(
@@ -216,7 +216,7 @@ def test_the_editor_shows_the_change_of_another_program(
     qtbot.waitUntil(lambda: editor.text.source == TEXT + WORDS)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("answer", ["mine", "theirs"])
 def test_the_user_decides_between_two_changes(
     qtbot: QtBot, person: Person, editor: LessonEditor, file: Path, answer: str

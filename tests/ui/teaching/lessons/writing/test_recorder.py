@@ -87,7 +87,7 @@ def test_nothing_done_is_nothing_to_keep(person: Person) -> None:
     assert not person.window.recorder._light.isVisible()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_it_is_written_into_ones_own_lesson_which_continues_with_it(
     person: Person, file: Path
 ) -> None:
@@ -102,7 +102,7 @@ def test_it_is_written_into_ones_own_lesson_which_continues_with_it(
     assert len(steps) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("bundled", ["", "a-leader-falls"])
 @pytest.mark.parametrize(("purpose", "kind"), [(0, LessonAction), (1, Solution)])
 def test_without_an_own_lesson_the_actions_start_one(
@@ -122,7 +122,7 @@ def test_without_an_own_lesson_the_actions_start_one(
     assert check_file(path, set()) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_change_by_another_program_is_kept(person: Person, file: Path) -> None:
     person.window.lessons.open(str(file))
     shown = record(person)
@@ -132,7 +132,7 @@ def test_a_change_by_another_program_is_kept(person: Person, file: Path) -> None
     assert isinstance(read_file(file).steps[0].blocks[-1], LessonAction)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_actions_join_unsaved_text_in_the_editor(person: Person, file: Path) -> None:
     person.window.lessons.open(str(file))
     editor = editor_of(person.window.context)
