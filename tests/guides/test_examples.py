@@ -26,7 +26,7 @@ from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
 
-NOT_RUN = ("architecture", "file-formats", "performance")
+NOT_RUN = ("architecture", "checks-and-releases", "file-formats", "performance")
 """Guides for contributors. Their examples are parts of the code, or commands that take minutes."""
 
 PAGES = [
@@ -141,7 +141,7 @@ def terminal(clone: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     terminal.stop()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 @pytest.mark.usefixtures("shipped")
 def test_commands_and_programs_run(page: Path, terminal: Terminal) -> None:

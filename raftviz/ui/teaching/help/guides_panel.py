@@ -29,7 +29,7 @@ _READERS = {
     "Teacher": ("teaching", "homework", "writing-lessons", "sharing"),
     "Implementer": ("check-your-raft", "sessions-and-recordings", "python"),
     "Operator": ("debug-your-raft", "real-clusters", "commands"),
-    "Contributor": ("architecture", "file-formats", "performance"),
+    "Contributor": ("architecture", "checks-and-releases", "file-formats", "performance"),
 }
 """The guides for each reader, in the order of the list. The README has the same groups."""
 
