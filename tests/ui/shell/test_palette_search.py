@@ -16,6 +16,7 @@ from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette import dialog
 from raftviz.ui.shell.palette.dialog import CommandPalette
+from raftviz.ui.shell.palette.ranking import NEAREST_QUESTIONS
 from raftviz.ui.teaching.help.guides_panel import ANSWERS_WAIT, GuidesView
 from raftviz.ui.teaching.home.controller import HomeController
 from tests.ui.shell.palette_rows import rows
@@ -308,14 +309,14 @@ def test_without_a_good_match_the_chapters_are_offered(person: Person) -> None:
 @pytest.mark.long
 def test_only_weak_matches_are_listed_as_the_nearest_questions(person: Person) -> None:
     opened = search(person, "Are learners genuinely worthwhile?")
-    assert "learner" in opened._find(opened.line.text())[dialog.NEAREST_QUESTIONS][0].text
-    assert dialog.NEAREST_QUESTIONS not in opened._find("why are timeouts random")
+    assert "learner" in opened._find(opened.line.text())[NEAREST_QUESTIONS][0].text
+    assert NEAREST_QUESTIONS not in opened._find("why are timeouts random")
 
 
 @pytest.mark.long
 def test_enter_prefers_a_command_to_the_nearest_questions(person: Person) -> None:
     opened = search(person, "larger txt")
-    assert opened.rows.findItems(dialog.NEAREST_QUESTIONS, Qt.MatchFlag.MatchExactly)
+    assert opened.rows.findItems(NEAREST_QUESTIONS, Qt.MatchFlag.MatchExactly)
     assert opened.current.title == "Larger text"
 
 

@@ -12,7 +12,6 @@ from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.teaching.lookup.articles import GROUPS, Article, guide_title
 from raftviz.teaching.lookup.index import ArticleIndex
-from raftviz.teaching.lookup.wording import asks_for_action
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
@@ -24,14 +23,12 @@ from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.shell.command_search import find_commands, is_named
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.palette import contents
+from raftviz.ui.shell.palette.ranking import ranked_results
 from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.controller import HomeController
 
 _WIDTH, _HEIGHT = 1100, 600
 """The size of the command palette in pixels, at the normal text size."""
-
-_FIRST_COMMANDS = 5
-"""If the names of more commands match, the answers come before the rest of them."""
 
 _LONGEST_QUESTION = 400
 
@@ -39,7 +36,6 @@ _LONG_TEXT, _PAUSE_MS = 16, 120
 """A text with more characters than this is searched when the user pauses."""
 
 WATCH_IT, START_LESSON = "Watch it", "Start lesson"
-NEAREST_QUESTIONS = "Nearest questions"
 NOTHING_FOUND = "Nothing matches this text. Try another word."
 NO_GOOD_MATCH = "No question about Raft matches well. Try other words, or browse a chapter:"
 QUESTION_IS_OPEN = "While a question is open, the search quotes only the glossary."
@@ -128,7 +124,7 @@ class CommandPalette(Dialog):
             pass
 
     def _find(self, typed: str) -> dict[str, list[Article]]:
-        """Return the results by their headings. Commands come first if the user names one, or wants to act."""
+        """Return the results by their headings."""
         self._lacks_answer = False
         if not self._is_question_open and (logs := contents.pasted_logs(typed)):
             return {GROUPS["Logs"]: logs}
@@ -138,29 +134,11 @@ class CommandPalette(Dialog):
             command for name, command in self._commands.items() if name not in self._disabled
         )
         matching = find_commands(typed, enabled, recent)
-        hits = self._index.search(typed) if self._index and len(typed.strip()) > 1 else []
-        commands = [hit for hit in hits if hit.kind == "Command"]
-        named = [command for command in matching if is_named(typed, command)]
-        first = [*map(contents.command_article, named[:_FIRST_COMMANDS])]
-        if asks_for_action(typed):
-            first += commands
-        texts = [hit for hit in hits if hit.kind != "Command"]
-        last = [*map(contents.command_article, matching)]
-        last += (hit for hit in commands if hit.target not in self._disabled)
-        is_weak = self._index is not None and self._index.good_questions(typed).isdisjoint(hits)
-        headings = GROUPS
-        if is_weak and not self._is_question_open:
-            headings = GROUPS | {"Question": NEAREST_QUESTIONS}
-            self._lacks_answer = not (first or matching)
-            # A question that is only near must not take Enter away from a command.
-            if not first and (matching or all(text.kind == "Question" for text in texts)):
-                first = last[:_FIRST_COMMANDS]
-        groups: dict[str, list[Article]] = {}
-        for article in dict.fromkeys((*first, *texts, *last)):
-            is_further = first and texts and article.kind == "Command" and article not in first
-            heading = "More commands" if is_further else headings[article.kind]
-            groups.setdefault(heading, []).append(article)
-        return groups
+        ranked = ranked_results(
+            typed, matching, self._index, self._disabled, is_question_open=self._is_question_open
+        )
+        self._lacks_answer = ranked.lacks_answer
+        return ranked.groups
 
     def _search_soon(self, typed: str) -> None:
         if len(typed) > _LONG_TEXT and self._index is not None:

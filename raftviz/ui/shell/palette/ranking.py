@@ -1,0 +1,59 @@
+"""Puts the commands and texts that a search has found in order. Enter opens the first result."""
+
+from collections.abc import Collection, Sequence
+
+import attrs
+
+from raftviz.teaching.lookup.articles import GROUPS, Article
+from raftviz.teaching.lookup.index import ArticleIndex
+from raftviz.teaching.lookup.wording import asks_for_action
+from raftviz.ui.base.session.command_type import WindowCommand
+from raftviz.ui.shell.command_search import is_named
+from raftviz.ui.shell.palette.contents import command_article
+
+NEAREST_QUESTIONS = "Nearest questions"
+
+_FIRST_COMMANDS = 5
+"""If the names of more commands match, the answers come before the rest of them."""
+
+
+@attrs.frozen
+class RankedResults:
+    """The results by their headings, and whether none of them matches well."""
+
+    groups: dict[str, list[Article]]
+    lacks_answer: bool
+
+
+def ranked_results(
+    typed: str,
+    matching: Sequence[WindowCommand],
+    index: ArticleIndex | None,
+    disabled: Collection[str],
+    *,
+    is_question_open: bool,
+) -> RankedResults:
+    """Merge the ``matching`` commands with the hits of the index. ``disabled`` has ids of commands."""
+    hits = index.search(typed) if index and len(typed.strip()) > 1 else []
+    commands = [hit for hit in hits if hit.kind == "Command"]
+    named = [command for command in matching if is_named(typed, command)]
+    first = [*map(command_article, named[:_FIRST_COMMANDS])]
+    if asks_for_action(typed):
+        first += commands
+    texts = [hit for hit in hits if hit.kind != "Command"]
+    last = [*map(command_article, matching)]
+    last += (hit for hit in commands if hit.target not in disabled)
+    is_weak = index is not None and index.good_questions(typed).isdisjoint(hits)
+    headings, lacks_answer = GROUPS, False
+    if is_weak and not is_question_open:
+        headings = GROUPS | {"Question": NEAREST_QUESTIONS}
+        lacks_answer = not (first or matching)
+        # A question that is only near must not take Enter away from a command.
+        if not first and (matching or all(text.kind == "Question" for text in texts)):
+            first = last[:_FIRST_COMMANDS]
+    groups: dict[str, list[Article]] = {}
+    for article in dict.fromkeys((*first, *texts, *last)):
+        is_further = first and texts and article.kind == "Command" and article not in first
+        heading = "More commands" if is_further else headings[article.kind]
+        groups.setdefault(heading, []).append(article)
+    return RankedResults(groups, lacks_answer)
