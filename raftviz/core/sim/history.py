@@ -472,6 +472,13 @@ class Recording:
         init=False, default=attrs.Factory(lambda self: Naming.of(self.names), takes_self=True)
     )
 
+    def has_all_commits(self, start: State) -> bool:
+        """Return whether each commit of a leader is recorded. A complete recording can still omit fields."""
+        needed = "role", "commit_index"
+        return self.complete and all(
+            host.unknown.isdisjoint(needed) for host in start.hosts.values()
+        )
+
 
 class History:
     """All branches of a cluster, and the state before the first event.
@@ -504,7 +511,7 @@ class History:
         self.continues_recording = False
         """Whether the start is a position of a recording, which the settings cannot describe."""
         commits = commits or CommitHistory(start.hosts.values())
-        commits.is_recorded = recording is not None
+        commits.is_recorded = recording is not None and not recording.has_all_commits(start)
         self.root = Branch(0, "main", None, 0, start.time_us, commits)
         self.branches = [self.root]
         self._latest: tuple[Branch, int, _Parts] | None = None

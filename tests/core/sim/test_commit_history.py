@@ -7,7 +7,8 @@ from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.world import World
 from raftviz.ui.panels.selection.model import inspect
 from tests.as_text import as_text
-from tests.core.recordings.recording_builder import JsonObject, read
+from tests.core.recordings.recording_builder import JsonObject, read, read_history, write_recording
+from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import do, led_by, wait
 from tests.ui.stage.logs.tables import table_at
@@ -117,3 +118,28 @@ def test_a_follower_that_raises_its_commit_index_too_early_commits_nothing() -> 
     )
     moment = board(f"variant-on compact_uncommitted; {moves}").moment
     assert (moment.state.hosts[4].server.commit_index, moment.committed.last_index) == (2, 1)
+
+
+EARLY_COMMIT = """raft 1
+cluster 3
+timeout S1
+run 200ms
+crash S3
+request x=1 to S1 wait
+until has(S1, "x=1")
+run 3ms
+decide AppendEntries S1 -> S2 with commit 2
+crash S1
+"""
+
+
+def test_the_early_commit_of_a_follower_does_not_count_in_a_complete_recording() -> None:
+    session = played(EARLY_COMMIT)
+    assert session.moment.state.hosts[2].server.commit_index == 2
+    root = read_history(write_recording(session.history)).root
+    assert root.committed(len(root)).last_index == session.moment.committed.last_index == 1
+
+
+def test_a_complete_recording_can_still_lack_the_commit_index_of_the_leader() -> None:
+    root = read(note("S2", "follower", 3), complete=True).history.root
+    assert root.committed(len(root)).last_index == 3
