@@ -12,7 +12,7 @@ import attrs
 
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment, hosts_at
-from raftviz.core.sim.host import Host, Status, servers_with_lost_data
+from raftviz.core.sim.host import Host, Status, servers_with_lost_data, shown_log
 from raftviz.core.sim.server_cluster import with_settings
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.rules import lease_is_valid
@@ -90,6 +90,16 @@ def _rank(host: Host) -> tuple[int, bool, int, int]:
     term = server.current_term if host.is_up and isinstance(server.role, Leader) else 0
     is_running = host.status is not Status.CRASHED
     return term, is_running, server.log.last_term, server.log.last_index
+
+
+def members_known_to(host: Host, initial: Configuration) -> Configuration | None:
+    """Return the members according to the log of a server, or None if a new server has not learned any.
+
+    A snapshot tells the members (§7). If it covers no change, they are the ``initial`` ones.
+    """
+    log = shown_log(host)
+    knows_initial = log.snapshot_index or host.id in initial.members
+    return log.configuration or (initial if knows_initial else None)
 
 
 def role_in_cluster(server: Server, initial: Configuration) -> ClusterRole:

@@ -102,7 +102,7 @@ def _true_lines(row, hosts, moment, ring):
     counts = [] if is_displaced else [*_votes(host, members, named)]
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment, named)
-    if not changes and host.id not in members.members:
+    if not (changes or _log(host).snapshot_index) and host.id not in members.members:
         voters = "knows of no members yet"
     return [voters] * _are_members_open(hosts, moment), counts
 

@@ -25,7 +25,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status, shown_log
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.core.sim.members import cluster_at, role_in_cluster
+from raftviz.core.sim.members import cluster_at, members_known_to, role_in_cluster
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
@@ -51,6 +51,7 @@ from raftviz.ui.panels.selection.inspection import (
 )
 from raftviz.ui.stage.model.cards.notes import note_of
 from raftviz.ui.stage.model.cards.state_machines import sessions_of, shown_skips
+from raftviz.ui.stage.model.detail_words import NO_MEMBERS, has_unrecorded_members
 from raftviz.ui.stage.model.state import stage_state
 
 
@@ -457,10 +458,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         yield from _vote_rows(host, moment)
         if isinstance(role, Leader):
             yield from _task_rows(host.id, role.tasks, moment)
-    members = shown_log(host).configuration or moment.history.settings.configuration
-    hosts = moment.state.hosts.values()
-    if len(members.voters) < len(hosts) or any(other.server.log.configurations for other in hosts):
-        yield from member_rows(members, moment.naming)
+    yield from _own_member_rows(host, moment)
     if host.is_up and (host.timer_us < NEVER or "timer" in host.unknown):
         title = "next heartbeat in" if isinstance(role, Leader) else "election timeout in"
         left = f"{in_ms(max(0, host.timer_us - moment.time_us)):.1f} ms"
@@ -471,6 +469,20 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
             yield field_row(host, field, value_words(StateField(field.name), value, moment.naming))
     if not is_crashed:
         yield _values_row(host)
+
+
+def _own_member_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
+    """Yield the members that a server knows of, unless all servers have always been voters."""
+    initial, hosts = moment.history.settings.configuration, moment.state.hosts.values()
+    have_changed = any(shown_log(other).configurations for other in hosts)
+    if len(initial.voters) == len(hosts) and not have_changed:
+        return
+    if has_unrecorded_members(host):
+        yield SelectionRow("voters", UNKNOWN)
+    elif members := members_known_to(host, initial):
+        yield from member_rows(members, moment.naming)
+    else:
+        yield SelectionRow("voters", NO_MEMBERS)
 
 
 def _row(host: Host, field: str, text: Text, title: str = "") -> SelectionRow:

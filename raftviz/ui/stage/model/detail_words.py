@@ -3,6 +3,7 @@
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.members import members_known_to
 from raftviz.core.sim.viewpoint import asked_flight
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import RequestVoteRequest
@@ -15,6 +16,8 @@ MACHINE_TITLES = {"seats": "seats sold", "counter": "counter", "lock": "lock"}
 LONGEST_VALUE = 80
 
 REMEMBERS = "remembers"
+
+NO_MEMBERS = "knows of no members yet"
 
 
 def vote_words(moment: Moment, host: Host, details: Details) -> str:
@@ -30,14 +33,20 @@ def vote_words(moment: Moment, host: Host, details: Details) -> str:
     return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""
 
 
+def has_unrecorded_members(host: Host) -> bool:
+    """Return whether a recording does not say which members a server uses."""
+    is_stored = shown_log(host).configuration is not None
+    return "log" in host.unknown or ("entries" in host.unknown and not is_stored)
+
+
 def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, ...]:
     """Return the voters and the learners according to the log of a server, the longest wording first."""
-    stored, name = shown_log(host).configuration, moment.naming.name
-    if "log" in host.unknown or (stored is None and "entries" in host.unknown):
+    name = moment.naming.name
+    if has_unrecorded_members(host):
         return ("members: unknown",)
-    members = stored or cluster.configuration
-    if stored is None and host.id not in members.members:
-        return "knows of no members yet", "not joined"
+    members = members_known_to(host, cluster.configuration)
+    if members is None:
+        return NO_MEMBERS, "not joined"
     old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
     if not old:
         voters = f"members: {new or 'none'}", counted(len(members.voters), "member")
