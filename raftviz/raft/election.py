@@ -37,14 +37,15 @@ def start_election(
         return Transition(server, explain(HAS_NO_VOTE, server.id), timer=ELECTION)
     if not cluster.options.campaign:
         return _without_election(server, asked_by)
+    term = cluster.rules.election_term(server)
+    because = narration.election_started(
+        cluster, server, term, asked_by, early=early, has_pre_votes=has_pre_votes
+    )
     server = replace(
         server,
-        current_term=cluster.rules.election_term(server),
+        current_term=term,
         voted_for=server.id,
         role=Candidate(granted=frozenset({server.id})),
-    )
-    because = narration.election_started(
-        cluster, server, asked_by, early=early, has_pre_votes=has_pre_votes
     )
     requests = _vote_requests(cluster, server, transfer=bool(asked_by))
     # Each server draws a new random timeout for each election. Otherwise, candidates that once

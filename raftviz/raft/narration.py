@@ -29,7 +29,7 @@ from raftviz.raft.rules import (
     may_vote,
     retains_suffix,
 )
-from raftviz.raft.server import Candidate, Server
+from raftviz.raft.server import Candidate, Follower, Server
 
 # Elections
 
@@ -40,15 +40,22 @@ def has_written_quorum(cluster: Cluster) -> bool:
 
 
 def election_started(
-    cluster: Cluster, server: Server, asked_by: int, *, early: bool, has_pre_votes: bool
+    cluster: Cluster, before: Server, term: int, asked_by: int, *, early: bool, has_pre_votes: bool
 ) -> Because:
-    """Explain what made a server start an election."""
-    me, term = server.id, server.current_term
+    """Explain what makes a server start an election in ``term``."""
+    me = before.id
     if asked_by:
         return explain(TAKE_OVER, me, term=term, other=asked_by)
     if has_pre_votes:
         return explain(START_AFTER_PRE_VOTES, me, term=term, exception=has_written_quorum(cluster))
-    return explain(why.START_ELECTION, me, term=term, exception=early)
+    return timed_out(why.START_ELECTION, before, term, early=early)
+
+
+def timed_out(reason: Reason, before: Server, term: int, *, early: bool) -> Because:
+    """Explain an election timeout. A follower has waited for a heartbeat, and a candidate for a winner."""
+    (because,) = explain(reason, before.id, term=term, exception=early)
+    is_retry = not early and not isinstance(before.role, Follower)
+    return (because.with_wording(reason.retry) if is_retry else because,)
 
 
 def vote_request_handled(reason: Reason, server: Server, request: RequestVoteRequest) -> Because:
@@ -137,12 +144,15 @@ def log_changed(
 ) -> Because:
     """Explain how a request has changed the log of a follower, which was ``old`` before."""
     me, leader, last = server.id, request.leader_id, request.last_new_index
+    is_as_long = server.log.last_index == old.last_index
+    if is_as_long and server.log == old:  # A bug can delete entries, and append them again.
+        return ()
     if conflict is not None:
         values: dict[str, object] = {"leader": leader, "index": last, "conflict": conflict}
         if old.configurations and old.configurations[-1][0] >= conflict:
             values["members"] = cluster.configuration_of(server).text
         return explain(why.REPLACE_ENTRIES, me, **values)
-    first = old.last_index + 1
+    first = (old.last_common_index(server.log) if is_as_long else old.last_index) + 1
     if (end := server.log.last_index + 1) < first:
         return explain(why.DELETE_ENTRIES, me, leader=leader, index=end)
     values = {"me": me, "leader": leader, "index": last, "first": first}

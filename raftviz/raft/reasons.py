@@ -33,6 +33,7 @@ class Reason(msgspec.Struct, frozen=True, gc=False):
     - ``exception``, if ``sentence`` is not true, for example because a user ended a timeout or enabled a
       bug.
     - ``alone``, in a cluster with only one server.
+    - ``retry``, if a server times out while it is still asking for votes.
     - ``fact``, while students search for a bug that the other texts could reveal. It says only what
       happened.
     """
@@ -45,6 +46,7 @@ class Reason(msgspec.Struct, frozen=True, gc=False):
     alone: str = ""
     fact: str = ""
     rule: str = ""
+    retry: str = ""
 
     def __hash__(self) -> int:
         return hash(self.id)
@@ -64,7 +66,7 @@ class Explanation(msgspec.Struct, frozen=True, gc=False):
     """The reason for an event, with the values that belong to the event, such as the servers and the term.
 
     ``naming`` has the names of the servers in the run that contains the event. A ``wording`` replaces the
-    texts of the reason, if a changed rule could make them false.
+    texts of the reason, if a changed rule could make them false, or if the event is a ``retry``.
     """
 
     reason: Reason
@@ -193,6 +195,8 @@ START_ELECTION = Reason(
     "expire early. So it became a candidate and voted for itself.",
     alone="{me} started an <election>[ in <term> {term}], <because> its election <timeout> expired. It is "
     "the only server, so it needs only its own vote.",
+    retry="{me} started an <election>[ in <term> {term}], <because> it knew of no winner of its previous "
+    "election. When its election <timeout> expired again, it stayed a candidate and voted for itself.",
 )
 STAY_LEADER = Reason(
     "stayed_leader",

@@ -4,6 +4,7 @@ The chronicle stays short, but it only folds lines and never deletes one. Repeti
 background traffic of a term. Terms without a leader share one chapter. The steps of a command that has its
 response are folded into its outcome, unless it is the last command or a server has deleted its entry.
 A retry is not folded if it has put the command into a log again.
+A term has one line for its split vote, which moves if a candidate counts a further vote.
 In a real cluster, all commands count as background traffic.
 """
 
@@ -27,6 +28,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.log import Command
@@ -141,8 +143,10 @@ class Chronicle:
         """For each request, the first event that has deleted its entry."""
         self._own_commands: set[Command | None] = set()
         """A duplicate of these commands can arrive after their response."""
-        self._split_term = 0
-        """The last term whose split vote has a line."""
+        self._splits: dict[int, int] = {}
+        """For each term with a split vote, the event of its latest count."""
+        self._recounts: dict[int, int] = {}
+        """For the event of a split vote, the event that has counted these votes again."""
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
@@ -159,6 +163,7 @@ class Chronicle:
                 self._numbers.append(milestone.number)
                 for listed in (*covered_milestones(milestone, self.branch), milestone):
                     self._add(listed, record)
+                self._recount(milestone, record)
             self._read = count
         key = bisect_left(self._numbers, count), moment.secrecy, frozenset(unfolded), most
         chronicle = self._written.pop(key, None) or self._write(moment, unfolded, most)
@@ -195,7 +200,9 @@ class Chronicle:
         end = bisect_left(self._items, moment.count, key=lambda item: item.milestones[0].number)
         folds: dict[int | None, tuple[list[_Item], _Item | None]] = {}
         for at in reversed(range(end)):
-            item = self._items[at]
+            item = self._without_old_counts(self._items[at], moment.count)
+            if not item.milestones:
+                continue
             first = item.milestones[0]
             request = first.request
             if request not in folds:
@@ -213,6 +220,17 @@ class Chronicle:
             yield item.chapter, line
             for earlier in reversed(range(last if fold in unfolded else 0)):
                 yield item.chapter, self._line(item, earlier, moment)
+
+    def _without_old_counts(self, item: _Item, count: int) -> _Item:
+        """If an item tells split votes, keep only those whose numbers still hold after ``count`` events."""
+        if item.milestones[0].kind is not MilestoneKind.TIE:
+            return item
+        kept = [
+            tie
+            for tie in item.milestones
+            if tie.number < count <= self._recounts.get(tie.number, count)
+        ]
+        return _Item(item.chapter, kept, [*range(1, len(kept) + 1)])
 
     def _steps(self, request: int | None, moment: Moment) -> tuple[list[_Item], _Item | None]:
         """Return the items of a request that are folded, and the item that stands for them."""
@@ -272,9 +290,9 @@ class Chronicle:
     def _list(self, milestone: Milestone, record: Record, note: str) -> None:
         """Give a milestone a line, or add it to the line that it repeats."""
         if milestone.kind is MilestoneKind.TIE:
-            if self._split_term == self._chapter.terms[-1]:
-                return
-            self._split_term = self._chapter.terms[-1]
+            if (term := self._chapter.terms[-1]) in self._splits:
+                self._recounts[self._splits[term]] = milestone.number
+            self._splits[term] = milestone.number
         commands = (entry.command for entry in milestone.entries)
         if milestone.weight is Weight.BACKGROUND and not self._own_commands.isdisjoint(commands):
             milestone = replace(milestone, weight=Weight.STEP)
@@ -288,6 +306,13 @@ class Chronicle:
             self._items.append(items[key])
             if milestone.request is not None:
                 self._items_of[milestone.request].append(items[key])
+
+    def _recount(self, milestone: Milestone, record: Record) -> None:
+        """If a further candidate joins a vote that is already split, count the votes again."""
+        joins = milestone.kind is MilestoneKind.CAMPAIGN and self._chapter.terms[-1] in self._splits
+        history, number = self.milestones.history, milestone.number
+        if joins and record.part in split_votes(history, self.branch, number + 1):
+            self._list(Milestone(number, MilestoneKind.TIE, Weight.RESULT), record, "")
 
     def _key(self, milestone: Milestone, record: Record) -> Hashable:
         """Return a value that is equal for the milestones of a chapter that share a line.

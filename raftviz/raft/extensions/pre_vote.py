@@ -12,7 +12,7 @@ from raftviz.raft.election import is_up_to_date, start_election, voters_to_ask
 from raftviz.raft.extensions import narration
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest, PreVoteResponse
-from raftviz.raft.narration import has_written_quorum
+from raftviz.raft.narration import has_written_quorum, timed_out
 from raftviz.raft.reasons import explain
 from raftviz.raft.server import Leader, PreCandidate, Server
 from raftviz.raft.transition import Transition, without_messages
@@ -35,7 +35,7 @@ def ask_pre_votes(cluster: Cluster, server: Server, *, early: bool = False) -> T
     request = PreVoteRequest(server.current_term + 1, server.id, *rules.last_log(server.log))
     return Transition(
         server.with_role(PreCandidate(granted)),
-        explain(why.ASK_PRE_VOTES, server.id, term=request.term, exception=early),
+        timed_out(why.ASK_PRE_VOTES, server, request.term, early=early),
         tuple((voter, request) for voter in voters_to_ask(cluster, server)),
         rules.timer_for_election(),
     )

@@ -149,6 +149,8 @@ ASK_PRE_VOTES = Reason(
     exception="{me} asked the other <servers> whether they would <vote> for it. The election <timer> "
     "of {me} was made to expire early. If a majority answers yes, {me} starts an election[ in "
     "<term> {term}].",
+    retry="{me} had not won in time, so it asked the other <servers> whether they would <vote> for it "
+    "now. If a majority answers yes, {me} starts an election[ in <term> {term}].",
 )
 GRANT_PRE_VOTE = Reason(
     "pre_vote_granted",

@@ -41,7 +41,7 @@ def moments(seed, secrecy=NO_SECRETS):
 
 @pytest.mark.parametrize("reason", ALL_REASONS, ids=lambda reason: reason.id)
 def test_a_reason_marks_its_terms(reason):
-    for template in (reason.sentence, reason.exception, reason.alone, reason.fact):
+    for template in (reason.sentence, reason.exception, reason.alone, reason.fact, reason.retry):
         assert not re.search(WORDS["terms"], str(filled(template, len, "").without("terms")))
 
 

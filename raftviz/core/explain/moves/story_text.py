@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.effects import Effect, effects_since, holders, is_uncounted_copy, merged
-from raftviz.core.explain.moves.titles import move_title
+from raftviz.core.explain.moves.titles import loses_message, move_title
 from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in
 from raftviz.core.explain.visible_harm import entry_name, ticket_words
 from raftviz.core.session.milestones import MilestoneKind, deleted_entries
@@ -171,7 +171,8 @@ class _StoryTeller:
         elif isinstance(act, acts.Release):
             flight = act.flight(before.state)
             kind = KIND_WORDS[message_name(flight.message)]
-            yield f"the delayed {kind} from {name(flight.source)}", f"reaches {name(flight.target)}"
+            verb = "is lost on its way to" if loses_message(act, before.state) else "reaches"
+            yield f"the delayed {kind} from {name(flight.source)}", f"{verb} {name(flight.target)}"
         elif type(act) in _OF_SERVER:
             server_id = self._records[0][1].part
             yield name(server_id), _OF_SERVER[type(act)]

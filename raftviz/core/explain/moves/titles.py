@@ -13,9 +13,10 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.clients.client_names import is_named_after
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Moment, State
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.reach import Mishap, Reach
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN, HAS_NO_VOTE
@@ -23,6 +24,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.reasons import INSTALL, INSTALL_AND_DELETE
 from raftviz.raft.sentences import Text, capitalized, joined, say
 from raftviz.raft.state_machine import command_words, passenger_of
+from raftviz.system.class_fields import with_changes
 from raftviz.system.text_rules import for_display
 
 _OF_SERVER: dict[type, str] = {
@@ -31,11 +33,8 @@ _OF_SERVER: dict[type, str] = {
     acts.Wipe: "{server} loses its disk",
     acts.FinishWrite: "{server} finishes its disk write",
 }
-_OF_MESSAGE: dict[type, str] = {
-    acts.Release: "{message} arrives",
-    acts.Deliver: "{message} arrives",
-    acts.Drop: "{message} is lost",
-}
+_OF_MESSAGE = (acts.Release, acts.Deliver, acts.Drop)
+_OF_REQUEST = (Mishap.HOLD_REQUEST, Mishap.LOSE_REQUEST)
 
 
 def played_title(history: History, branch: Branch, number: int, known: int) -> Text:
@@ -47,9 +46,15 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
         later = range(number + 1, known)
         count = next((count for count in later if isinstance(branch[count].event, Acted)), known)
         end = Moment(history, branch, count, branch.time_at(count))
-        if rests(end) and move.reach.mishap not in (Mishap.HOLD_REQUEST, Mishap.LOSE_REQUEST):
+        if rests(end) and move.reach.mishap not in _OF_REQUEST:
             played = PlayedMove(number, move, end)
+        elif not move.reach.mishap and _are_requests_lost(move.reach, branch, number, count, known):
+            move = with_changes(move, mishap=Mishap.LOSE_REQUEST)
     before, naming = history.state_at(branch, number), history.naming_in(branch)
+    if isinstance(move, _OF_MESSAGE):
+        flight = move.flight(before)
+        if ending := _ending(flight, branch, number, known):
+            return _message_title(flight, naming, is_lost=isinstance(ending, Lost))
     if isinstance(move, acts.Request) and (client := branch[number].part) < 0:
         move = attrs.evolve(move, client=-client)
         if (passenger := passenger_of(move.command)) and client not in naming.clients:
@@ -84,10 +89,42 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
         return say("{who} asks again at {server}", who=naming.mention(-move.client), server=server)
     if isinstance(move, acts.ServerAction) and type(move) in _OF_SERVER:
         return say(_OF_SERVER[type(move)], server=naming.mention(resolve(before, move.target)))
-    if isinstance(move, acts.MessageAction) and type(move) in _OF_MESSAGE:
-        message = capitalized(flight_words(move.flight(before), naming))
-        return say(_OF_MESSAGE[type(move)], message=message)
+    if isinstance(move, _OF_MESSAGE):
+        return _message_title(move.flight(before), naming, is_lost=loses_message(move, before))
     return capitalized(event_words(Acted(move), 0, naming=naming))
+
+
+def loses_message(move: acts.MessageAction, before: State) -> bool:
+    """Return whether a message that is released, delivered or dropped in this position will be lost."""
+    flight = move.flight(before).release(before.time_us)
+    if isinstance(move, acts.Release) and flight.lost_us is not None:
+        return True
+    receiver = before.hosts.get(flight.target)
+    return isinstance(move, acts.Drop) or (receiver is not None and receiver.status is CRASHED)
+
+
+def _message_title(flight: Flight, naming: Naming, *, is_lost: bool) -> Text:
+    template = "{message} is lost" if is_lost else "{message} arrives"
+    return say(template, message=capitalized(flight_words(flight, naming)))
+
+
+def _ending(flight: Flight, branch: Branch, first: int, known: int) -> Delivered | Lost | None:
+    """Return the event from ``first`` on in which a message arrives or is lost, unless it is held again."""
+    for record in branch.records(first, known):
+        event = record.event
+        if isinstance(event, Delivered | Lost) and event.flight.id == flight.id:
+            return event
+        if any(isinstance(held, HeldFlight) and held.id == flight.id for held in record.flights):
+            break
+    return None
+
+
+def _are_requests_lost(reach: Reach, branch: Branch, first: int, end: int, known: int) -> bool:
+    """Return whether all requests of a move were lost, after the action ``end`` has interrupted it."""
+    sent = (flight for record in branch.records(first, end) for flight in record.flights)
+    requests = [flight for flight in sent if isinstance(flight.message, reach.requests)]
+    endings = (_ending(request, branch, first, known) for request in requests)
+    return bool(requests) and all(isinstance(ending, Lost) for ending in endings)
 
 
 def _exchange(
@@ -102,9 +139,9 @@ def _exchange(
         template = "{sender} times out, and starts no <election>"
     elif isinstance(move, acts.Elect):
         template = "{sender} times out[ for <term> {term}]"
-        verb = "asks" if reach.mishap is Mishap.LOSE_REQUEST else "reaches"
+        verb = "asks" if reach.mishap in _OF_REQUEST else "reaches"
         template += f", and {verb} {{receivers}}" if receivers else ""
-    elif isinstance(move, acts.ReachVoters) and reach.mishap is Mishap.LOSE_REQUEST:
+    elif isinstance(move, acts.ReachVoters) and reach.mishap in _OF_REQUEST:
         template = "{sender} asks {receivers} to <vote>"
     elif isinstance(move, acts.ReachVoters):
         template = "The <vote> request of {sender} reaches "

@@ -289,9 +289,10 @@ def reworded(
 
 
 def as_recorded(because: Explanation, sentence: str) -> Explanation:
-    """Return an explanation with the text that a recording has for it, if this is one of its rewordings."""
-    for rewording in REWORDINGS.get(because.reason, ()):
-        other = because.with_wording(rewording.text)
+    """Return an explanation with the text that a recording has for it, if this is one of its wordings."""
+    rewordings = REWORDINGS.get(because.reason, ())
+    for text in (because.reason.retry, *(rewording.text for rewording in rewordings)):
+        other = because.with_wording(text)
         with suppress(KeyError):  # A recording can lack a value of this text.
             if other.sentence == sentence:
                 return other
