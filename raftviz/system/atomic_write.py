@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO
 
-from raftviz.system.platforms.files import BINARY, replace, sync_file, sync_folder
+from raftviz.system.platforms.files import BINARY, copy_access, replace, sync_file, sync_folder
 
 _TEMPORARY = re.compile(r"\.raftviz-[0-9a-f]{32}\.tmp")
 
@@ -30,18 +30,18 @@ def atomic_file(path: Path, *, is_private: bool = False) -> Iterator[BinaryIO]:
 
     The data is first written to a temporary file in the same folder. That file then replaces the old
     file in a single step, so the file is intact even after a power failure. Symbolic links and file
-    permissions are preserved. If ``is_private`` is true, only the user can read a new file.
+    permissions are preserved, and so are the owner and the group where the system allows it.
+    If ``is_private`` is true, only the user can read a new file.
     """
     target = Path(os.path.realpath(path))
-    mode = check_replaceable(target)
+    check_replaceable(target)
     temporary = temporary_beside(target)
     try:
         flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | BINARY
         with os.fdopen(os.open(temporary, flags, 0o600 if is_private else 0o666), "wb") as file:
             yield file
             file.flush()
-            if mode is not None:
-                temporary.chmod(mode)
+            copy_access(target, file.fileno())
             sync_file(file.fileno())
         replace(temporary, target)
     except BaseException:
@@ -77,15 +77,14 @@ def _remove_if_stale(path: Path, now_s: float) -> None:
             path.unlink()
 
 
-def check_replaceable(target: Path) -> int | None:
-    """Raise OSError if a file must not be replaced. Return its permissions, or None for a new file."""
+def check_replaceable(target: Path) -> None:
+    """Raise OSError if a file must not be replaced."""
     try:
         status = target.stat()
     except FileNotFoundError:
-        return None
+        return
     if not stat.S_ISREG(status.st_mode):
         raise OSError(errno.EINVAL, "this is not a regular file")
     # The system lets an administrator write to all files, so also look at the permissions.
     if not (status.st_mode & 0o222 and os.access(target, os.W_OK)):
         raise PermissionError(errno.EACCES, "the file is read-only")
-    return stat.S_IMODE(status.st_mode)

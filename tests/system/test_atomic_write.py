@@ -3,6 +3,7 @@
 import errno
 import os
 import stat
+import struct
 import subprocess
 import sys
 from collections.abc import Callable
@@ -217,3 +218,41 @@ def test_on_macos_the_data_also_leaves_the_cache_of_the_disk(
 
     file_and_folder = 2
     assert calls == ([51] if is_supported else [51, "fsync"]) * file_and_folder
+
+
+@pytest.mark.posix("needs owners and groups")
+class TestAccess:
+    @pytest.fixture
+    def foreign(self, old: Path) -> Path:
+        try:
+            os.chown(old, 1234, 5678)
+        except OSError:
+            pytest.skip("only an administrator can give a file away")
+        return old
+
+    def test_the_owner_and_the_group_stay(self, foreign: Path) -> None:
+        write_atomically(foreign, b"new")
+        assert (foreign.stat().st_uid, foreign.stat().st_gid) == (1234, 5678)
+
+    def test_the_group_stays_if_the_owner_cannot(self, foreign: Path, monkeypatch) -> None:
+        change = os.fchown
+
+        def change_only_group(file: int, owner: int, group: int) -> None:
+            if owner != -1:
+                raise PermissionError
+            change(file, owner, group)
+
+        monkeypatch.setattr(os, "fchown", change_only_group)
+        write_atomically(foreign, b"new")
+        assert (foreign.read_bytes(), foreign.stat().st_gid) == (b"new", 5678)
+
+    def test_the_access_control_list_stays(self, old: Path) -> None:
+        # The entries are for the owner, the group, the group 5678, the mask and all others.
+        entries = (1, 6, -1), (4, 0, -1), (8, 6, 5678), (16, 6, -1), (32, 0, -1)
+        rights = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+        try:
+            os.setxattr(old, "system.posix_acl_access", rights)
+        except (OSError, AttributeError):
+            pytest.skip("needs the access control lists of Linux")
+        write_atomically(old, b"new")
+        assert os.getxattr(old, "system.posix_acl_access") == rights

@@ -3,6 +3,7 @@
 import contextlib
 import errno
 import os
+import stat
 import sys
 import time
 from pathlib import Path, PurePath
@@ -17,6 +18,9 @@ else:
 
 BINARY: int = getattr(os, "O_BINARY", 0)
 """The flag for ``os.open`` that prevents Windows from converting the ends of lines."""
+
+_ACCESS_LIST = "system.posix_acl_access"
+"""The attribute in which Linux stores the permissions of further users and groups."""
 
 _REPLACE_S = 1.0
 """How long ``replace`` waits for other programs that have opened a file."""
@@ -54,6 +58,28 @@ def replace(source: Path, target: Path) -> None:
                 error.strerror = "another program has opened it, or you may not change it"
             raise
         return
+
+
+def copy_access(old: Path, file: int) -> None:
+    """Give an open file the permissions of the file ``old``, if that file exists. Raises OSError.
+
+    Where the system allows it, also copy the group, the owner and the access control list. On Windows,
+    the open file keeps the permissions that it has inherited from its folder.
+    """
+    if sys.platform != "win32":
+        try:
+            status = old.stat()
+        except FileNotFoundError:
+            return
+        # Each member of a group can choose this group, but only an administrator can choose the owner.
+        with contextlib.suppress(OSError):
+            os.fchown(file, -1, status.st_gid)
+        os.fchmod(file, stat.S_IMODE(status.st_mode))
+        if sys.platform == "linux":
+            with contextlib.suppress(OSError):
+                os.setxattr(file, _ACCESS_LIST, os.getxattr(old, _ACCESS_LIST))
+        with contextlib.suppress(OSError):
+            os.fchown(file, status.st_uid, -1)
 
 
 def sync_file(file: int) -> None:
