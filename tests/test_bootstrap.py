@@ -12,6 +12,7 @@ import signal
 import subprocess
 import sys
 import time
+import zipfile
 from importlib import metadata
 from pathlib import Path
 
@@ -395,7 +396,9 @@ LIMIT_S = 300
 # A fake pip. It notes its arguments, and the variables that it sees.
 PIP = """
 import os, sys, time
-if __name__ == "__main__":
+if "config" in sys.argv:
+    print(os.environ.get("PIP_LISTS", ""))
+elif __name__ == "__main__":
     with open(os.environ["PIP_WAS_CALLED"], "a") as calls:
         print(*sys.argv[1:], file=calls)
     print(*os.environ)
@@ -794,6 +797,47 @@ def test_pip_gets_the_proxy_but_no_variable_that_keeps_packages_out_of_the_envir
 
     seen = set((start.clone / ".venv" / "set-up.log").read_text().split())
     assert seen & {"PIP_PROXY", "PYTHONPATH", *unwanted} == {"PIP_PROXY"}
+
+
+@pytest.mark.long
+def test_the_settings_of_the_real_pip_cannot_skip_packages(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pytest.importorskip("pip")
+    for name, needs in (("first", "Requires-Dist: second\n"), ("second", "")):
+        with zipfile.ZipFile(tmp_path / f"{name}-1-py3-none-any.whl", "w") as wheel:
+            metadata = f"Metadata-Version: 2.1\nName: {name}\nVersion: 1\n{needs}"
+            wheel.writestr(f"{name}-1.dist-info/METADATA", metadata)
+            wheel.writestr(f"{name}-1.dist-info/WHEEL", "Wheel-Version: 1.0\n")
+            wheel.writestr(f"{name}-1.dist-info/RECORD", "")
+    (tmp_path / "pip.conf").write_text("[install]\nno-deps = true\ndry-run = true\n")
+    monkeypatch.setenv("PIP_CONFIG_FILE", str(tmp_path / "pip.conf"))
+    install = ["install", "--no-index", "--find-links=.", "--target=packages", "first"]
+
+    subprocess.run(
+        [sys.executable, "-m", "pip", *install],
+        cwd=tmp_path,
+        env=steps.pip_environment(),
+        check=True,
+    )
+
+    assert (tmp_path / "packages" / "second-1.dist-info").is_dir()
+
+
+@pytest.mark.slow
+def test_a_failure_names_only_the_settings_that_can_have_caused_it(start: Start) -> None:
+    listed = "install.require-hashes='true'\n:env:.no-index='1'\nglobal.proxy='secret'"
+
+    _, _, err = start(PIP_EXITS="1", PIP_LISTS=listed)
+
+    words = "require-hashes", "PIP_NO_INDEX", "secret"
+    assert [word in err for word in words] == [True, True, False]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("code", ["0", "1"])
+def test_only_a_finished_installation_says_so(start: Start, code: str) -> None:
+    assert (bootstrap.FINISHED in start(PIP_EXITS=code)[2]) == (code == "0")
 
 
 @pytest.mark.slow

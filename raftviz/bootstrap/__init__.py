@@ -33,6 +33,7 @@ NO_WORKING_PYTHON = (
     "The virtual environment in .venv has no working Python. Repair it, or rename .venv so that raftviz"
     " creates its own environment. Then start raftviz again."
 )
+FINISHED = "The installation is complete."
 # This environment variable tells the next process that it was started with the Python in .venv.
 _RESTARTED = "RAFTVIZ_RESTARTED"
 
@@ -101,6 +102,7 @@ def _set_up(clone: Path, goal: Goal) -> list[InstallationStep]:
                 make_venv(clone)
             elif step is InstallationStep.INSTALL_PROJECT:
                 install_project(clone, goal, lock)
+                say(FINISHED)
         return steps
 
 

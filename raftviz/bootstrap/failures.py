@@ -45,16 +45,39 @@ _OLD_MACOS = (
     " can export lessons as pages that play in a browser. To update, choose System Preferences › Software Update."
 )
 
+# A line of ``pip config list`` with a setting that can prevent the installation. raftviz does not override
+# these settings, because pip offers no way to do so, or because they can be the rules of an administrator.
+_OBSTACLE = re.compile(
+    r"^(global|install|:env:)\.(target|root|require-hashes|no-index|no-binary|no-build-isolation|no-use-pep517"
+    r"|constraint|build-constraint|requirement|platform|python-version|implementation|abi)=",
+    re.MULTILINE,
+)
 
-def failure_message(what: str, output: str) -> str:
+
+def _advice_on_settings(settings: str) -> str:
+    """Return sentences about the obstacles in the output of ``pip config list``, or an empty text."""
+    names = [
+        f"PIP_{name.upper().replace('-', '_')}" if section == ":env:" else f"“{name}”"
+        for section, name in _OBSTACLE.findall(settings)
+    ]
+    if not names:
+        return ""
+    return (
+        f"A setting of pip can be the cause: {' or '.join(names)}. Find the setting with"
+        f" `{venv_python_name()} -m pip config debug`, and remove it for this installation."
+    )
+
+
+def failure_message(what: str, output: str, settings: str = "") -> str:
     """Return the important lines of a command's output, and a sentence with the cause of the failure.
 
-    ``what`` says what has failed.
+    ``what`` says what has failed. ``settings`` is the output of ``pip config list``.
     """
     known = (cause for cause in CAUSES.items() if re.search(cause[0], output))
-    cause, advice = next(known, ("^E: ", "The lines above say why."))
+    cause, advice = next(known, ("^E: ", ""))
     if "PySide6" in cause and is_too_old_for_qt():
         advice = _OLD_MACOS
+    advice = f"{advice} {_advice_on_settings(settings)}".strip() or "The lines above say why."
     # pip prints some lines twice, because it starts another pip to build raftviz.
     lines = dict.fromkeys(line.strip()[:300] for line in output.splitlines() if line.strip())
     signs = re.compile(f"^Looking in indexes|^error: (?!subprocess-exited)|{cause}", re.IGNORECASE)

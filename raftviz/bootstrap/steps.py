@@ -41,9 +41,11 @@ _HIDDEN_FROM_PIP = frozenset(
         "PIP_ROOT",
         "PIP_PYTHON",
         "PIP_NO_DEPS",
-        "PIP_DRY_RUN",
     }
 )
+# These variables override the file pip.conf. Unlike options, they also reach the second pip, which installs
+# the tools that build raftviz. ``no-dependencies`` and ``no-deps`` are two names of one setting.
+_SET_FOR_PIP = {"PIP_NO_DEPENDENCIES": "0", "PIP_DRY_RUN": "0"}
 
 
 def install_packages(packages: Sequence[str]) -> None:
@@ -106,9 +108,10 @@ def _prepare_folder(clone: Path) -> Path:
     return venv
 
 
-def _pip_environment() -> dict[str, str]:
+def pip_environment() -> dict[str, str]:
     """Return the environment variables with which pip installs all packages into ``.venv``."""
-    return {name: value for name, value in os.environ.items() if name not in _HIDDEN_FROM_PIP}
+    kept = {name: value for name, value in os.environ.items() if name not in _HIDDEN_FROM_PIP}
+    return kept | _SET_FOR_PIP
 
 
 def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
@@ -117,17 +120,19 @@ def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
     venv = clone / ".venv"
     python = os.fspath(venv_python(clone))
     # If the virtual environment has no pip, use the pip of the running Python.
-    own = _run([python, "-P", "-c", "import pip"], env=_pip_environment()).returncode == 0
-    pip = ["-m", "pip"] if own else ["-m", "pip", "--python", python]
+    own = _run([python, "-P", "-c", "import pip"], env=pip_environment()).returncode == 0
+    pip = [python if own else python_program(), "-P", "-m", "pip", "--python", python]
     options = ["--disable-pip-version-check", "--no-input", "--progress-bar", "off"]
     # The file pip.conf can name another place, too.
     options += ["--no-user", "--target=", f"--prefix={venv.resolve()}"]
     options += ["--editable", f"{clone}{extra}"]
     log = venv / "set-up.log"
-    command = [python if own else python_program(), "-P", *pip, "install", *options]
-    if _run_pip(command, log, site_packages(clone), lock) != 0:
+    if _run_pip([*pip, "install", *options], log, site_packages(clone), lock) != 0:
         output = log.read_text(encoding="utf-8", errors="replace")
-        failure = failure_message("Cannot install the packages that raftviz needs", output)
+        settings = _run([*pip, "config", "list"], env=pip_environment()).stdout
+        failure = failure_message(
+            "Cannot install the packages that raftviz needs", output, settings
+        )
         raise Refused(f"The complete output of pip is in {log}.\n{failure}")
     (venv / STAMP).write_text(stamp_of(clone) + mark, encoding="utf-8")
 
@@ -140,7 +145,7 @@ def _run_pip(command: Sequence[str], log: Path, packages: Path, lock: BinaryIO) 
     with log.open("wb") as output, log.open(encoding="utf-8", errors="replace") as lines:
         process = subprocess.Popen(
             command,
-            env=_pip_environment(),
+            env=pip_environment(),
             # If this process is killed, pip continues to run. So let pip hold the lock, too. Then no
             # other process can start an installation before pip has finished.
             pass_fds=inherited(lock),
