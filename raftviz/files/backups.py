@@ -3,7 +3,7 @@
 Each open session has a folder with a copy and a locked file. The operating system releases the lock
 when raftviz ends, even after a crash. So a copy without a lock belongs to a session that is not open
 in any window. The Recent menu lists these copies. The folder can also contain a *draft*: the unsaved
-edits of a story. If the session has no changes, the draft is alone.
+edits of a story. If no file can store the session, the draft is alone.
 """
 
 import contextlib

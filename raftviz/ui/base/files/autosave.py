@@ -41,7 +41,7 @@ def _reason(error: BaseException) -> str:
 
 
 class AutosaveController(QObject, SessionCopies):
-    """Keeps a copy of the open session in ``folder`` while the session has unsaved changes.
+    """Keeps a copy of the open session in ``folder`` while the session or a draft has unsaved changes.
 
     The copy is kept after the window closes, and the menu of recent files lists it. Another thread
     writes the copy, so that a slow disk does not block the window.
@@ -64,6 +64,7 @@ class AutosaveController(QObject, SessionCopies):
         self._copy = SessionBackup(folder)
         self._on_its_way: Future[None] | None = None
         self._writing: Iterator[None] | None = None
+        self._run_text = ""
         self._tried: object = None
         """The state of the session when the last automatic copy began."""
         self._copied: object = None
@@ -103,16 +104,27 @@ class AutosaveController(QObject, SessionCopies):
             self._slices.start()
 
     def _writing_run(self) -> Iterator[None]:
-        return self._filing.filed.writing() if self._filing.is_modified else iter(())
+        """Store the session in ``_run_text``. Raises UnwritableError if this would lose changes.
+
+        An unchanged session is stored, too, so that a draft returns with its run.
+        """
+        from raftviz.files.session_writer import UnwritableError
+
+        filed = self._filing.filed
+        try:
+            yield from filed.writing()
+            self._run_text = filed.written
+        except UnwritableError:
+            if self._filing.is_modified:
+                raise
+            self._run_text = ""
 
     def _draft_text(self) -> str:
         return self._filing.draft.unsaved_text() if self._filing.draft else ""
 
     def _keeping(self) -> Callable[[], None]:
         """Return a function that stores the result of ``_writing_run`` and the draft, in any thread."""
-        filed = self._filing.filed
-        run = filed.written if self._filing.is_modified else ""
-        return partial(self._copy.keep, run, filed.path, self._draft_text())
+        return partial(self._copy.keep, self._run_text, self._filing.filed.path, self._draft_text())
 
     def _drop_saved(self) -> None:
         """Delete the copy as soon as the session is saved, so that no copy is older than the file."""

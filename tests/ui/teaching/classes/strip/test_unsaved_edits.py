@@ -160,6 +160,22 @@ def test_the_draft_comes_back_with_the_run(person, strip, crash):
 
 
 @pytest.mark.long
+@pytest.mark.parametrize("kind", ["scenario", "lesson"])
+def test_the_draft_comes_back_with_an_unchanged_run(person, strip, crash, kind):
+    strip.done(0)
+    if kind == "lesson":
+        person.window.lessons.open("a-leader-falls")
+    else:
+        person.window.controller.open(played("whiteboard on; elect S2 with S3", "3"))
+    press(person, "add-slide")
+    dialog_of(person).title.setText("Mine")
+    assert not person.window.filing.is_modified
+    hosts = person.session.moment.state.hosts
+    crash()
+    assert (dialog_of(person).title.text(), person.session.moment.state.hosts) == ("Mine", hosts)
+
+
+@pytest.mark.long
 def test_a_restored_edit_replaces_its_slide(person, strip, crash):
     strip.submit()
     path = person.window.class_plans.path
