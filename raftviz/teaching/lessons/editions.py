@@ -10,7 +10,7 @@ from functools import lru_cache
 from hashlib import blake2b
 from typing import TYPE_CHECKING
 
-from raftviz.compat.archived_lessons import UNNAMED_EDITIONS, archived_text, first_edition
+from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, first_edition
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.final_test.numbers import is_frozen_test, number_of_test
 from raftviz.teaching.lessons.parsing.window_marks import in_window
@@ -99,8 +99,9 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
 
 
 def archived_edition(name: str, edition: str) -> bytes:
-    """Return the text of this edition of a lesson, or an empty text if the latest archives lack it."""
-    texts = (archived_text(archive, name).encode() for archive in UNNAMED_EDITIONS)
+    """Return the text of this edition of a lesson, or an empty text if the archives lack it."""
+    archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
+    texts = (archived_text(archive, name).encode() for archive in archives)
     return next((data for data in texts if edition_of(data) == edition), b"")
 
 

@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.action import MISHAP, READ
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import ServerLabels
+from raftviz.system.input_errors import did_you_mean
 from raftviz.teaching.lessons.blocks import (
     Block,
     Hint,
@@ -23,7 +24,7 @@ from raftviz.teaching.lessons.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.mentions import mentions_in
-from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.parsing.outline import LessonIds, id_from
 from raftviz.teaching.lessons.parsing.pointer_marks import is_pointer
 from raftviz.teaching.lessons.passages import passages_in
 from raftviz.teaching.lessons.questions import Question
@@ -253,3 +254,13 @@ class Lesson:
         steps = tuple(step.id for step in self.steps)
         former = {id_: step.id for step in self.steps for id_ in step.former_ids}
         return LessonIds(self.name, self.former_names, steps, questions, former)
+
+    def step_fault(self, step: str) -> str:
+        """If a link names a step that the lesson lacks, return an error message. Otherwise, return an empty text."""
+        if not step or self.ids.step_index(step) is not None:
+            return ""
+        hint = did_you_mean(step, self.ids.steps)
+        for number, known in enumerate(self.steps, 1):
+            if id_from(step) in (str(number), id_from(known.title)):
+                hint = f". Did you mean “{known.id}”?"
+        return f"the lesson “{self.title}” has no step with the id “{step}”{hint}"

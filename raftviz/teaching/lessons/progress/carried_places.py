@@ -2,6 +2,7 @@
 
 The moves have a meaning only for the former text. So this module replays them there, and repeats them step by
 step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
+If the moves do not fit, the student still continues at the same step.
 """
 
 from contextlib import suppress
@@ -22,22 +23,62 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 
+@attrs.frozen
+class LeftStep:
+    """Where a student continues whose moves cannot be replayed."""
+
+    number: int | None
+    """The index of the step. It is None if the lesson no longer has the step, or the bug that it hid."""
+    draw: int
+    """The value of ``Lesson.draw`` that hides the same bug as before."""
+    has_work: bool
+    """False if the student has only opened the lesson."""
+
+
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
-    """Return the student's place in this edition, or else the latest place that can be carried over to it."""
-    places = store.places(text.name)
-    own = places.get(edition_of(text.data))
+    """Return the student's place in this edition, or else the latest place if it can be carried over."""
+    edition, place = _stored_place(store, text)
+    if place is None:
+        return None
+    is_own = edition == edition_of(text.data)
     if text.path is None:  # In an assignment, the student must be able to earn all points.
-        return None if own and own.carried else own
-    if own:
-        return own
-    for edition, place in places.items():
-        with suppress(LessonNotFoundError, *REPLAY_ERRORS):
-            data = place.text.encode() or archived_edition(text.name, edition)
-            former = resumed_run(LessonText(text.source, data, place.draw).parse(), place)
-            lesson = attrs.evolve(text, draw=place.draw).parse()
-            if former and (carried := _carried(former, place.way, lesson)):
-                return carried
+        return place if is_own and not place.carried else None
+    with suppress(LessonNotFoundError, *REPLAY_ERRORS):
+        lesson = attrs.evolve(text, draw=place.draw).parse()
+        if is_own:  # The ids of steps do not affect the edition.
+            return place._replace(step=lesson.ids.former_steps.get(place.step, place.step))
+        if former := resumed_run(_former_lesson(text, edition, place), place):
+            return _carried(former, place.way, lesson)
     return None
+
+
+def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
+    """Return the step at which the student has left any edition of a lesson. Raises LessonNotFoundError."""
+    edition, place = _stored_place(store, text)
+    if place is None:
+        return None
+    lesson, draw = attrs.evolve(text, draw=place.draw).parse(), place.draw
+    number = lesson.ids.step_index(place.step)
+    if lesson.candidates and edition != edition_of(text.data):
+        try:
+            bug = _former_lesson(text, edition, place).hidden_variant
+            draw = draw if bug == lesson.hidden_variant else lesson.candidates.index(bug)
+        except (LessonNotFoundError, ValueError):
+            number = None  # A later step could reveal a bug that the student has not searched for.
+    return LeftStep(number, draw, place.has_work)
+
+
+def _stored_place(store: ProgressStore, text: LessonText) -> tuple[str, LessonPlace | None]:
+    """Return the student's place in this edition, or else the latest place, with its edition."""
+    places, own = store.places(store.name_of_places(text.parse().ids)), edition_of(text.data)
+    edition = own if own in places else next(iter(places), own)
+    return edition, places.get(edition)
+
+
+def _former_lesson(text: LessonText, edition: str, place: LessonPlace) -> Lesson:
+    """Return the lesson as it was when the student left it. Raises LessonNotFoundError."""
+    data = place.text.encode() or archived_edition(text.name, edition)
+    return LessonText(text.source, data, place.draw).parse()
 
 
 def _carried(former: LessonRun, way: LessonMove, lesson: Lesson) -> LessonPlace | None:

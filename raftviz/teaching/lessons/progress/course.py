@@ -97,10 +97,10 @@ def course_item(
     """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
     progress = store.standing(ids)
     step = next((at for at, id_ in enumerate(ids.steps) if id_ not in progress.steps), 0)
-    # Only a replay can tell whether a run of another edition continues, and this list must be fast.
     if shown := store.shown_steps(ids):
-        with suppress(KeyError, ValueError, OSError, ScriptError):
-            step = ids.steps.index(shown[edition_of(data())])
+        with suppress(ValueError, OSError, ScriptError):
+            left = ids.step_index(shown.get(edition_of(data())) or next(iter(shown.values())))
+            step = step if left is None else left
     return CourseItem(name or ids.name, title, minutes, ids, progress, step)
 
 

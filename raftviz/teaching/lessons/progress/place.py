@@ -1,6 +1,6 @@
 """The place at which a student has left a lesson. ``resuming.py`` finds it in a run, and replays it.
 
-If the place is missing or cannot be replayed, the lesson opens at the first unfinished step.
+If the place cannot be replayed, its step begins again. Without a place, the lesson opens at the first unfinished step.
 """
 
 import json
@@ -32,6 +32,11 @@ class LessonPlace(NamedTuple):
     """See ``RunProgress.carried``."""
     text: str = ""
     """The text of the lesson, with which the moves can be replayed after a change. Earlier releases omit it."""
+
+    @property
+    def has_work(self) -> bool:
+        """Whether the student has done more than open the lesson."""
+        return bool(self.moves or self.way.actions)
 
     def to_json(self) -> str:
         """Return the place as a JSON list of its fields."""

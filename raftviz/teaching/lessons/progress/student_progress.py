@@ -242,8 +242,20 @@ class ProgressStore:
         return {edition: place for edition, run in rows if (place := LessonPlace.from_json(run))}
 
     def shown_steps(self, lesson: LessonIds) -> dict[str, str]:
-        """Return the editions of a lesson that the student has left, each with the id of the step."""
-        return dict(self._select("edition, step FROM place", lesson))
+        """Return the editions of a lesson that the student has left, each with the id of the step, as in ``places``."""
+        named = LessonIds(self.name_of_places(lesson))
+        return dict(self._select("edition, step FROM place", named, "ORDER BY rowid DESC"))
+
+    def name_of_places(self, lesson: LessonIds) -> str:
+        """Return the name that a lesson had when the student left it."""
+        if not lesson.former_names:
+            return lesson.name
+        for name, step in self._select("lesson, step FROM place", lesson, "ORDER BY rowid DESC"):
+            if name == lesson.name or lesson.step_index(step) is not None:
+                # The end of a lesson deletes only the places under its current name.
+                has_ended = lesson.steps[-1] in self._done(lesson, self.student)
+                return lesson.name if has_ended else str(name)
+        return lesson.name
 
     def answers(self, lesson: LessonIds) -> dict[str, bool]:
         """Return the ids of the answered questions, and whether the first answer to each was correct."""

@@ -46,6 +46,7 @@ class ActiveLesson(QObject):
         """The text of the lesson. The question of a slide has a ``run``, but no text."""
         self.is_resumed = False
         """Whether the lesson continues earlier work. Then the panel offers to start again."""
+        self._notices: dict[int, str] = {}
         self.own_cluster = OwnCluster(self._filing)
         self.view = ViewDirector(context.session, self)
         self._interruption = Interruption(context, self)
@@ -87,8 +88,19 @@ class ActiveLesson(QObject):
             run = resumed_run(text.parse_with_pictures(), place)
         if run is None:
             return False
-        self._show(run, text, is_resumed=bool(place.moves or place.way.actions))
+        self._show(run, text, is_resumed=place.has_work)
         return True
+
+    @property
+    def notice(self) -> str:
+        """Why the lesson has not opened as the student expected, or an empty text."""
+        return self._notices.get(self.run.number, "") if self.run else ""
+
+    def show_notice(self, notice: str) -> None:
+        """Show a sentence above the current step, and above no other step."""
+        assert self.run is not None
+        self._notices = {self.run.number: notice}
+        self.changed.emit()
 
     @guarded
     def save_place(self) -> None:
@@ -111,7 +123,7 @@ class ActiveLesson(QObject):
         self, run: "LessonRun", text: "LessonText | None", *, is_resumed: bool = False
     ) -> None:
         self.save_place()
-        self.is_resumed = is_resumed
+        self.is_resumed, self._notices = is_resumed, {}
         # The student returns to the lesson from a run that explained an answer. This run is not the
         # student's own cluster.
         returns = self._interruption.resume is not None

@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from raftviz.teaching.lessons.model import Lesson
+    from raftviz.teaching.lessons.progress.carried_places import LeftStep
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.source import LessonSource, LessonText
     from raftviz.ui.teaching.lessons.homework_step import OpenedItem
@@ -41,6 +42,9 @@ if TYPE_CHECKING:
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
+
+STEP_BEGINS_AGAIN = "This lesson has changed since you left it, so this step begins again."
+PLACE_IS_GONE = "This lesson has changed, so you cannot continue exactly where you left it."
 
 
 class LessonController(QObject):
@@ -236,6 +240,10 @@ class LessonController(QObject):
         """
         if kind_of_file(name) is DocumentKind.CLASS_PLAN:
             self.plan_wanted.emit(name)
+            if step:
+                self._controller.show_status(
+                    f"A class plan has no steps, so “#{step}” was ignored."
+                )
             return
         from raftviz.teaching.lessons.catalog import find_lesson, own_file
         from raftviz.teaching.lessons.source import LessonText
@@ -253,19 +261,36 @@ class LessonController(QObject):
             preferences.last_opened = str(source)
 
     def _resume(self, text: "LessonText", step: str) -> None:
-        """Continue the student's own run. Without such a run, begin at ``step`` or the first unfinished step."""
+        """Continue the student's own run, or else begin a step. Say if this is not the expected place."""
+        from raftviz.teaching.lessons.progress.carried_places import left_step
+        from raftviz.teaching.lessons.source import errors_of
+
         self.active.save_place()
-        place = self.progress.place(text)
+        with errors_of(text.source):
+            left = left_step(self.progress.store, text)
         # The run keeps its hidden bug, even if the student has found this bug already.
-        text = text.with_draw(lambda head: place.draw if place else self.progress.draw_number(head))
+        text = text.with_draw(lambda head: left.draw if left else self.progress.draw_number(head))
         lesson = text.parse()
         ids, at = lesson.ids.steps, lesson.ids.step_index(step)
+        notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
         if not self.active.resume(text, ids if at is None else [ids[at]]):
-            first = self.progress.first_unfinished_step(lesson) if at is None else at
+            first = self._first_step(lesson, left) if at is None else at
             self.active.start(text)
             if first:
                 self.active.is_resumed = at is None
                 self.steps.begin_at(first)
+            if left and left.has_work and at in (None, left.number):
+                notices.append(PLACE_IS_GONE if left.number is None else STEP_BEGINS_AGAIN)
+        if notices:
+            self.active.show_notice(" ".join(notices))
+
+    def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
+        """Return the index of the step that the student has left, or else of the first unfinished step."""
+        if left and left.number is not None:
+            return left.number
+        if left and lesson.candidates:  # The finished steps can be about another bug.
+            return 0
+        return self.progress.first_unfinished_step(lesson)
 
     def ask_to_open(self, name: str, step: str = "") -> None:
         """Resume a lesson. If the open session has unsaved changes, first save them in an automatic copy."""

@@ -70,7 +70,8 @@ class LessonPanel(View):
         self._title = text_label(scale=1.3, bold=True)
         self.step_title = text_label(scale=1.75, bold=True)
         self._fault = text_label(tone="broken")
-        for label in (self._title, self.step_title, self._fault):
+        self.notice = text_label(tone="accent")
+        for label in (self._title, self.step_title, self._fault, self.notice):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._segments = StepIndicator(lessons.steps.go)
         self.series_bar = series_bar()
@@ -82,7 +83,7 @@ class LessonPanel(View):
         top = row_layout(None, back, (self._part, 1), self.hide_tools, margins=0, spacing=8)
         steps = row_layout(None, (self._segments, 1), self.start_again, margins=0, spacing=2)
         self._head = QWidget()
-        head = self._title, steps, self.series_bar, self._fault, self.step_title
+        head = self._title, steps, self.series_bar, self._fault, self.notice, self.step_title
         column_layout(self._head, *head, margins=0, spacing=6)
         leave = self.leave, 0, Qt.AlignmentFlag.AlignLeft
         rest = (self._page, 1), (self.empty, 1), self.sentence, self.counter, leave, self.buttons
@@ -169,7 +170,7 @@ class LessonPanel(View):
 
     def spoken_texts(self) -> list[str]:
         """Return the title and the unfolded texts of the step, and the way on, for screen readers."""
-        parts = self._fault, self.step_title, self._page
+        parts = self._fault, self.notice, self.step_title, self._page
         texts = [text for part in parts for text in visible_texts(part)]
         on, tasks = self.buttons.on, self.lessons.tasks
         solves_task = self._plays and not (tasks.can_play or self.lessons.steps.reading_text)
@@ -387,6 +388,8 @@ class LessonPanel(View):
         self._show_counter()
         self._fault.setVisible(bool(self.lessons.reloader.fault))
         self._fault.setText(self.lessons.reloader.fault)
+        self.notice.setVisible(bool(self.lessons.active.notice))
+        self.notice.setText(self.lessons.active.notice)
         if run is None:
             self.step_title.hide()
             self._page.show_without_lesson()

@@ -4,11 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.editions import edition_of, work_keys
-from raftviz.teaching.lessons.progress.carried_places import find_place
+from raftviz.compat.archived_lessons import archived_ids, archived_text
+from raftviz.teaching.lessons.editions import archived_edition, edition_of, work_keys
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.carried_places import find_place, left_step
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from tests.teaching.lessons.progress.student import Student
+from tests.teaching.lessons.sample_hunts import BUGS
 
 HEAD = "---\ntitle: A\nservers: 5\nseed: 7\nstart: leader S1 in term 2\n---\n"
 
@@ -64,6 +67,7 @@ KEPT = {
     "more events before": FIRST + "```{do}\nheal\n```\n" + LEFT + LAST,
     "earlier step inherited": LONGER.replace("# First", "# Heir {#heir #first}"),
     "step inherited": LONGER.replace("# Left", "# Heir {#heir #left}"),
+    "only the id changed": FIRST + LEFT.replace("# Left", "# Heir {#heir #left}") + LAST,
     "question reworded": FIRST + LEFT.replace("And now?", "Now?\nid: and-now") + LAST,
 }
 LOST = {
@@ -99,7 +103,7 @@ def test_carried_work_is_no_evidence_even_after_another_pause(student):
     assert not student.store.evidence.stored(work_keys(student.run.lesson))
 
 
-@pytest.mark.parametrize("change", KEPT)
+@pytest.mark.parametrize("change", [change for change in KEPT if change != "only the id changed"])
 def test_only_later_work_counts(student, change):
     resume(student, KEPT[change])
     student.crash(4)
@@ -120,3 +124,45 @@ def test_a_place_without_its_lesson_is_ignored(student, text):
     ((edition, place),) = student.store.places("own").items()
     student.store.set_place("own", edition, place._replace(text=text))
     assert find_place(student.store, text_of(LONGER)) is None
+
+
+def test_a_changed_step_is_found_by_its_former_id(student):
+    body = ADDED + LOST["other task"].replace("# Left", "# Heir {#heir #left}")
+    assert left_step(student.store, text_of(body)).number == 2
+
+
+def test_a_renamed_lesson_keeps_the_place(student):
+    head = HEAD.replace("seed:", "former_names: [own]\nseed:")
+    renamed = LessonText(Path("new.md"), (head + LONGER).encode())
+    assert find_place(student.store, renamed).step == "left"
+
+
+def hunt(bugs) -> LessonText:
+    head = HEAD.replace("seed:", f"variant: hidden {' '.join(bugs)}\nseed:")
+    return LessonText(Path("own.md"), (head + FIRST + LEFT + LAST).encode())
+
+
+@pytest.mark.parametrize(
+    ("bugs", "number", "draw"), [(BUGS[::-1], 1, 1), ([BUGS[1], "count_next_index"], None, 0)]
+)
+def test_a_changed_hunt_continues_only_with_the_same_bug(bugs, number, draw):
+    student = Student(hunt(BUGS).parse())
+    student.run.go(1)
+    leave(student)
+    left = left_step(student.store, hunt(bugs))
+    assert (left.number, left.draw) == (number, draw)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+@pytest.mark.parametrize("archive", ["fifth", "sixth", "eighth"])
+class TestEarlierReleases:
+    def test_each_step_leads_to_a_step_of_today(self, archive):
+        today = {summary.name: summary.ids for summary in shipped_summaries()}
+        steps = [(ids.name, step) for ids in archived_ids(archive) for step in ids.steps]
+        assert not [(name, step) for name, step in steps if today[name].step_index(step) is None]
+
+    def test_each_lesson_is_found_for_the_replay(self, archive):
+        for ids in archived_ids(archive):
+            edition = edition_of(archived_text(archive, ids.name).encode())
+            assert archived_edition(ids.name, edition), ids.name

@@ -100,7 +100,7 @@ def test_finished_lessons_stay_finished(tmp_path: Path, *, has_mark: bool) -> No
     assert all(rule.has_finished_lesson for rule in standings(store, 0).values())
 
 
-def test_a_half_done_lesson_continues_at_its_first_unfinished_step() -> None:
+def test_a_half_done_lesson_continues_at_the_step_that_the_student_has_left() -> None:
     store = store_with(0.5)
     for name, steps in STEPS.items():
         place = LessonPlace(
@@ -110,7 +110,8 @@ def test_a_half_done_lesson_continues_at_its_first_unfinished_step() -> None:
     for item in items(store):
         assert item.done, item.name
         assert not item.is_finished, item.name
-        assert item.step == store.first_unfinished_step(item.ids), item.name
+        steps = STEPS[item.name]
+        assert item.step == item.ids.step_index(steps[len(steps) // 2]), item.name
 
 
 @pytest.mark.slow

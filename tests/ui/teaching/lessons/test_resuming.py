@@ -10,7 +10,12 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.editions import edition_of
 from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.controller import (
+    PLACE_IS_GONE,
+    STEP_BEGINS_AGAIN,
+    LessonController,
+)
+from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned
 from tests.ui.user import SharedWindow
@@ -113,13 +118,13 @@ def test_a_change_in_another_step_keeps_the_answer_and_gives_no_points(in_step_2
     assert (answer.value, answer.is_own, earned(in_step_2)) == (1, True, 0)
 
 
-def test_a_changed_step_opens_at_the_first_unfinished_step(in_step_2, path) -> None:
+def test_a_changed_step_begins_again(in_step_2, path) -> None:
     path.write_text(TEXT + CRASH.replace("# ", "", 1), encoding="utf-8")
     run = reopen(in_step_2)
     assert (run.number, run.steps[0].is_skipped) == (1, True)
 
 
-def test_moves_that_do_not_fit_lead_to_the_first_unfinished_step(in_step_2, path) -> None:
+def test_moves_that_do_not_fit_lead_to_the_start_of_their_step(in_step_2, path) -> None:
     store, edition = in_step_2.progress.store, edition_of(path.read_bytes())
     in_step_2.close()
     store.set_place(
@@ -127,6 +132,43 @@ def test_moves_that_do_not_fit_lead_to_the_first_unfinished_step(in_step_2, path
     )
     in_step_2.resume(str(path))
     assert in_step_2.run.number == 1
+
+
+class TestChangedLesson:
+    @pytest.fixture
+    def changed(self, in_step_2, path) -> LessonController:
+        """The student returns to a lesson with a new first step, in which the student's step has a new task."""
+        added, task = "# Added\n\nA text.\n\n", CRASH.replace("# ", "", 1)
+        path.write_text(HEAD + added + CRASH + PREDICTION + task, encoding="utf-8")
+        reopen(in_step_2)
+        return in_step_2
+
+    def test_it_opens_at_the_students_step(self, changed) -> None:
+        assert changed.run.number == 2
+
+    def test_the_panel_says_that_it_has_changed(self, changed) -> None:
+        assert shown_notice(changed) == STEP_BEGINS_AGAIN
+
+    def test_the_notice_ends_with_the_step(self, changed) -> None:
+        changed.steps.back()
+        assert not shown_notice(changed)
+
+    def test_the_notice_appears_once(self, changed) -> None:
+        assert (reopen(changed).number, shown_notice(changed)) == (2, "")
+
+    def test_a_removed_step_gets_a_notice(self, in_step_2, path) -> None:
+        path.write_text(HEAD + CRASH + "# Other\n\nA text.\n", encoding="utf-8")
+        assert (reopen(in_step_2).number, shown_notice(in_step_2)) == (1, PLACE_IS_GONE)
+
+
+def shown_notice(lessons: LessonController) -> str:
+    label = lessons.parent().findChild(LessonPanel).notice
+    return label.text() if label.isVisible() else ""
+
+
+def test_a_link_to_an_unknown_step_says_so_and_keeps_the_place(in_step_2, path) -> None:
+    in_step_2.follow_link(f"lesson:{path}#no-such-step")
+    assert (in_step_2.run.number, "“no-such-step”" in shown_notice(in_step_2)) == (1, True)
 
 
 def test_a_hunt_keeps_its_bug_and_hides_it(lessons, monkeypatch) -> None:
