@@ -251,6 +251,8 @@ class RunSource:
         if slide.picture:
             return self._picture(slide)
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
+            if prepared.step_fault:
+                print_warning(f"{self.name}, line {slide.line}: {prepared.step_fault}")
             if prepared.unknown_stops:  # An export must not omit a sentence unnoticed.
                 raise prepared.unknown_stops[0]
             prepared.session.spoilers.level = self.level

@@ -183,7 +183,9 @@ def show_lesson(name: str) -> int:
     from raftviz.teaching.lessons.catalog import find_lesson
     from raftviz.teaching.lessons.source import LessonNotFoundError
 
-    name, _, step = (name, "", "") if name.lower().endswith(".md") else name.partition("#")
+    step = ""
+    if "#" in name and not name.lower().endswith(".md"):
+        name, _, step = name.rpartition("#")  # The path of a file can contain this sign, too.
     try:
         source = find_lesson(name, _preferences().lesson_folders, step)
     except LessonNotFoundError as error:

@@ -85,6 +85,7 @@ def _preparing(slide: Slide, source: LessonSource) -> Generator[None, None, Prep
         yield
         prepared = _without_stops(slide, lesson, text, steps)
         prepared.find_more_stops()
+    prepared.step_fault = lesson.step_fault(step)
     prepared.rehearsal = _without_stops(slide, lesson, text, steps)
     prepared.unknown_stops = yield from _checking_names(slide, lesson, prepared.rehearsal)
     return prepared

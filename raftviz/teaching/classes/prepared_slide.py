@@ -81,6 +81,8 @@ class PreparedSlide:
     """The stops, and those that the teacher has removed."""
     unknown_stops: list[ScriptError] = attrs.field(factory=list)
     """The lines of ``{stops}`` whose stops the run lacks. The slide is shown without them."""
+    step_fault: str = ""
+    """An error message if the slide links to an unknown step. The slide then shows the whole lesson."""
     rehearsal: "PreparedSlide | None" = None
     """A separate run of the slide's lesson. It finds later stops while the class sees an earlier one."""
 

@@ -301,6 +301,9 @@ class SlideShow(QObject):
             self.changed.emit()
             if fault := self.cache.faults.get(slide.content):
                 self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
+            elif self.shown is not None and self.shown.step_fault:
+                unknown = as_sentence(self.shown.step_fault)
+                self._session.show_status(f"Slide {number + 1} shows a whole lesson. {unknown}")
             elif self.shown is not None and self.shown.unknown_stops:
                 unknown = as_sentence(self.shown.unknown_stops[0].message)
                 self._session.show_status(
