@@ -75,6 +75,8 @@ class Position:
     """Sentences that say how raftviz has read parts of the text that can have another meaning."""
     names: Mapping[int, str] = attrs.field(factory=dict)
     """The typed name of each server that the answers call by another name."""
+    partly_read: frozenset[int] = frozenset()
+    """The servers whose role or term can be taken back by the unread text."""
 
     @property
     def last_term(self) -> int:

@@ -68,6 +68,7 @@ class PositionEdit:
             highest_term=position.highest_term and max(position.highest_term, self.term or 0),
             assumed=assumed,
             unread=(),
+            partly_read=frozenset(),
             doubts=(),
             names={},
             down=frozenset(new for old, new in numbers.items() if old in down),

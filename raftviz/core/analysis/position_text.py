@@ -13,6 +13,7 @@ from operator import attrgetter
 
 import attrs
 
+from raftviz.core.analysis.ignored_text import partly_read_servers
 from raftviz.core.analysis.position import HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, Position, Terms
 from raftviz.core.analysis.typed_blocks import has_indexes
 from raftviz.core.analysis.typed_facts import CRASH_WORD
@@ -135,6 +136,7 @@ def _read_known_form(text: str) -> Position:
         tuple(dict.fromkeys(unread)),
         doubts,
         _typed_names(servers),
+        frozenset(partly_read_servers(servers, lines.unread)),
     )
 
 

@@ -69,6 +69,8 @@ class Possibility:
     reigns: tuple[Reign, ...] = ()
     lacks_votes: bool = False
     """Whether the reason for a “no” is an election that further servers could have decided."""
+    apart_from: str = ""
+    """What a “yes” leaves unchecked, such as “the commit indexes”."""
 
 
 NOT_DECIDED = Possibility(

@@ -9,7 +9,7 @@ from itertools import pairwise, takewhile
 import attrs
 
 from raftviz.core.analysis.typed_blocks import without_blocks
-from raftviz.core.analysis.typed_facts import with_plain_facts
+from raftviz.core.analysis.typed_facts import with_plain_facts, without_marked_remarks
 from raftviz.core.analysis.typed_names import NAME_LIST, SERVER_WORD
 from raftviz.core.analysis.typed_remarks import can_be_title, is_caption, without_remarks
 from raftviz.core.analysis.typed_row import COMMAND_WORD, readable_row
@@ -209,6 +209,8 @@ def _remove_remarks(found: TypedLines) -> None:
         text, stars = _STARRED_ENTRY.subn(r"\1 ", line.text)
         piece = attrs.evolve(line, text=text)
         row, remarks = without_remarks(piece, has_commands=has_commands)
+        row, marked = without_marked_remarks(row)
+        remarks += marked
         if stars:
             found.unread.append(TextPiece("*", line.line))
         if not remarks or is_header(piece) or (_has_only_logs(piece) and not readable_row(piece)):

@@ -2,7 +2,7 @@
 
 Exercises print prose beside their logs. raftviz does not interpret it, and the answer lists it as not read. The same
 holds for variables on which no answer depends, such as the commit index. A few words about the role or the term of a
-server, such as “old leader”, are probably meant for raftviz. They must be read or refused.
+server can be meant for raftviz. They are ignored only if brackets or a sign mark them as a remark.
 """
 
 import re
@@ -19,8 +19,9 @@ from raftviz.core.analysis.typed_text import (
 
 _DATA = pattern(
     rf"""^\W*(?:\S+\s+){{0,3}}\W*(?:t?[0-9]+[\s,;|\[\]]+){{2}}t?[0-9]  # terms near the beginning
-    | (?:[:|;]|\D/|\)\ )[\s(\[]*(?:t?[0-9]|[-–—∅_\]])  # the beginning of a log
+    | (?:[:|;]|\D/|\)\ |\)\ ?=)[\s(\[]*(?:t?[0-9]|[-–—∅_\]])  # the beginning of a log
     | ^\W*(?:[snpr]|{SERVER_WORD}\ ?)[0-9]+\W*:
+    | [)\]]\ ?:\W*(?:empty|none)\W*$
     | \w\ *[|\t]\ *\w | [a-z][,;][a-z] | \w\ {{2,}}\w.*\w\ {{2,}}\w  # cells"""
 )
 _OTHER_WORD = pattern(
@@ -102,6 +103,11 @@ def split_remark(piece: TextPiece) -> tuple[TextPiece, str]:
     return piece, ""
 
 
+def without_variables(text: str) -> str:
+    """Return a text without the unused variables and their values."""
+    return _FIELD.sub("", text)
+
+
 def without_remarks(piece: TextPiece, *, has_commands: bool) -> tuple[TextPiece, list[str]]:
     """Return a row in which spaces replace the remarks and the unused variables, and return their texts.
 
@@ -124,7 +130,7 @@ def without_remarks(piece: TextPiece, *, has_commands: bool) -> tuple[TextPiece,
     row, _ = split_remark(attrs.evolve(piece, text=text))
     whole_row, whole_remark = split_remark(piece)
     if whole_remark and not _has_more_notes(row, whole_row):
-        return whole_row, [whole_remark]
+        row = attrs.evolve(piece, text=text[: len(whole_row.text)])
     remarks = [piece.text[start:end] for start, end in spans if start < len(row.text)]
     return row, [*filter(None, [*remarks, piece.text[len(row.text) :]])]
 

@@ -94,6 +94,8 @@ class TypedRow:
     """The signs between the entries, without spaces."""
     other_names: list[re.Match[str]] = attrs.field(factory=list)
     """The further servers that share this row."""
+    lines: frozenset[int] = frozenset()
+    """The numbers of the lines that describe the server."""
 
     @property
     def numbers(self) -> list[int]:
@@ -126,6 +128,7 @@ class TypedRow:
         if has_conflict or "follower" in repeated or (self.has_log and other.has_log):
             raise other.piece.error(f"it is unclear to which server this belongs. {EXAMPLE}")
         self.notes |= other.notes
+        self.lines |= other.lines
         if other.has_log:
             self.piece, self.entries, self.has_log = other.piece, other.entries, True
             self.separators = other.separators
@@ -139,7 +142,8 @@ class _RowReader:
     """Moves through a piece from left to right."""
 
     def __init__(self, piece: TextPiece, form: re.Pattern[str]) -> None:
-        self.row, self._text, self._form, self._at = TypedRow(piece), piece.text, form, 0
+        self.row = TypedRow(piece, lines=frozenset({piece.line}))
+        self._text, self._form, self._at = piece.text, form, 0
 
     def read(self) -> None:
         """Read the whole piece, or raise TypedLogError."""

@@ -67,8 +67,8 @@ class TypedTable:
     def unread(self) -> list[TextPiece]:
         """The headings of the columns that the answers do not use, or their cells if they have no heading."""
         return [
-            attrs.evolve(self.header, text=text)
-            for _, cells in self.servers
+            attrs.evolve(line, text=text)
+            for line, cells in self.servers
             for heading, kind, cell in zip(self.headings, self.kinds, cells, strict=True)
             if kind is ColumnKind.UNUSED and cell
             for text in _read_other_cell(heading, cell)[1]
