@@ -12,8 +12,10 @@ from raftviz.core.analysis.clusters import (
     position_at,
     settings_of,
 )
+from raftviz.core.analysis.defeats import may_win_anyway
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.analysis.fates import Circumstances, FateFinder
+from raftviz.core.analysis.ignored_text import limited_origin
 from raftviz.core.analysis.leader_steps import LeaderSteps, leader_steps
 from raftviz.core.analysis.objections import broken_shapes, wrong_leaders
 from raftviz.core.analysis.origin import can_occur
@@ -57,6 +59,7 @@ class Candidacy:
     Of the ``refusing`` servers, the ``longer`` ones have its ``last_term``, and the others have a higher one,
     unless they refuse ``by_changed_rule``. If its next term is taken, it can get the ``needed`` votes only
     from the ``later_term`` on. It asks only the ``members`` that its own log names, and only if it ``may_run``.
+    A defeat ``is_uncertain`` if earlier votes, messages in flight or a changed rule may still let it win.
     """
 
     server: int
@@ -71,11 +74,15 @@ class Candidacy:
     by_changed_rule: bool
     members: Configuration
     may_run: bool
+    is_uncertain: bool = False
 
 
 @attrs.frozen
 class RestartChances:
-    """The servers that are down and can win: if they restart ``alone``, only ``with_others``, or ``never``."""
+    """The servers that are down and can win: if they restart ``alone``, only ``with_others``, or ``never``.
+
+    A server whose defeat is uncertain is in none of these groups.
+    """
 
     alone: tuple[int, ...]
     with_others: tuple[int, ...]
@@ -210,6 +217,7 @@ def answers_about(
     fates = yield from _fates(
         position, Circumstances(), origin, lambda entry: len(entry) > position.assumed
     )
+    origin = yield from limited_origin(origin, position, max_term)
     settings = settings_of(position)
     disks = {server: settings.start.get(server, Persistent()) for server in position.logs}
     servers = {
@@ -279,11 +287,19 @@ def _elections_at(moment: Moment) -> tuple[tuple[Candidacy, ...], RestartChances
     servers = {host.id: host.server for host in moment.state.hosts.values()}
     leaders = frozenset(server.id for server in servers.values() if server.leader_id == server.id)
     rules, hosts = ElectionRules.at(moment), moment.state.hosts.values()
-    return _elections(
+    candidacies, restarts = _elections(
         partial(_candidacies, servers, rules, leaders, is_cut=moment.network.is_cut),
         frozenset(host.id for host in hosts if not host.is_up),
         frozenset(host.id for host in hosts if host.status is PAUSED),
     )
+
+    def with_doubt(found: Candidacy) -> Candidacy:
+        asked = {*found.voters, *found.refusing}
+        is_uncertain = not found.can_win and may_win_anyway(moment, found.server, asked)
+        return attrs.evolve(found, is_uncertain=is_uncertain)
+
+    never = tuple(server for server in restarts.never if not may_win_anyway(moment, server))
+    return (*map(with_doubt, candidacies),), attrs.evolve(restarts, never=never)
 
 
 def fate_at(moment: Moment, index: int, term: int) -> EntryFate | None:

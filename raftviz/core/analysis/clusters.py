@@ -137,7 +137,7 @@ def stated_position(position: Position) -> Position:
     return position
 
 
-def _messages(state: State) -> Iterator[tuple[Address, Address, Message, int]]:
+def pending_messages(state: State) -> Iterator[tuple[Address, Address, Message, int]]:
     """Yield each message that can still arrive, with its sender, its receiver and the event that sent it."""
     hosts = state.hosts.values()
     for flight in (*state.flights.values(), *(flight for host in hosts for flight in host.backlog)):
@@ -156,7 +156,7 @@ def _other_logs(moment: Moment) -> Iterator[tuple[int, Log, int]]:
         for stored in (host.disk.durable, *(write.persistent for write in host.disk.writes)):
             if stored.log != host.server.log:
                 yield server, stored.log, stored.log.last_index
-    for source, target, message, cause in _messages(moment.state):
+    for source, target, message, cause in pending_messages(moment.state):
         if isinstance(message, AppendEntriesRequest) and message.entries:
             last = message.last_new_index
         elif isinstance(message, InstallSnapshotRequest):
@@ -179,7 +179,7 @@ def _late_winners(state: State, position: Position) -> Iterator[int]:
             continue
         given = {*role.granted} | {
             source
-            for source, target, message, _ in _messages(state)
+            for source, target, message, _ in pending_messages(state)
             if target == candidate and message == RequestVoteResponse(term, vote_granted=True)
         }
         free = {

@@ -23,18 +23,26 @@ from raftviz.system.word_lists import listed
 
 _NAMES = STANDARD_NAMING
 
+UNCERTAIN_DEFEAT = "Earlier votes, late messages or a changed rule may still let it win."
+
 _MOST_PASSENGERS = 8
 
 
 def origin_word(origin: Possibility) -> str:
     """Return the short answer to “Can these logs occur?”."""
+    if origin.apart_from:
+        return f"Yes, apart from {origin.apart_from}."
     return {True: "Yes.", False: "No.", None: "Unknown."}[origin.is_possible]
 
 
 def winners_text(answers: PositionAnswers) -> Text:
     """Return the short answer to “Who can win the next election?”."""
     winners = [candidacy.server for candidacy in answers.candidacies if candidacy.can_win]
-    return say("{winners}.", winners=_NAMES.mentions(winners) if winners else "No server")
+    unknown = [candidacy.server for candidacy in answers.candidacies if candidacy.is_uncertain]
+    template = "{winners}." if winners else "No server."
+    if unknown:
+        template = "{winners}. Unknown for {unknown}." if winners else "Unknown for {unknown}."
+    return say(template, winners=_NAMES.mentions(winners), unknown=_NAMES.mentions(unknown))
 
 
 def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
@@ -150,6 +158,8 @@ def candidacy_text(*group: Candidacy) -> Text:
         longer=_NAMES.mentions(candidacy.longer),
         last=candidacy.last_term,
     )
+    if candidacy.is_uncertain:
+        return paragraph(votes, UNCERTAIN_DEFEAT)
     return paragraph(votes, *_first_steps(group)) if candidacy.can_win else votes
 
 

@@ -2,14 +2,7 @@
 
 from raftviz.core.sim.history import Moment, hosts_at
 from raftviz.core.sim.host import servers_with_lost_data
-from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.server_cluster import replaced_rules
-
-_RULES_OF_FINAL_VOTES = frozenset({
-    "may_vote", "binding_vote", "vote_in_term", "election_term", "add_vote", "accepts_term",
-    "must_persist", "first_write", "recovered",
-})  # fmt: skip
-"""By these rules, a vote is given once, survives a crash, and counts once and only in its own term."""
 
 
 def guarantees_hold(moment: Moment) -> bool:
@@ -29,14 +22,3 @@ def may_cite(moment: Moment, server: int, *rules: str) -> bool:
     """Return whether a server is known to follow Raft in these functions of ``Rules``."""
     changed = replaced_rules(moment.network.variants_of(server))
     return changed.isdisjoint(rules) and not has_secret_bug(moment)
-
-
-def may_predict_defeat(moment: Moment) -> bool:
-    """Return whether a candidate with too few willing voters is known to lose.
-
-    The answer is the same for all hidden bugs, so it reveals none.
-    """
-    if hides_rules(moment):
-        return False
-    changed = {*replaced_rules(tuple(moment.variants)), *moment.history.own_rules}
-    return changed.isdisjoint(_RULES_OF_FINAL_VOTES)

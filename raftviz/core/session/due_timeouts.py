@@ -117,6 +117,12 @@ def leader_terms(world: World) -> dict[int, int]:
     return {server.id: server.current_term for server in running if isinstance(server.role, Leader)}
 
 
+def all_get_heartbeats(world: World) -> bool:
+    """Return whether followers are running, and a leader reaches each of them."""
+    has_followers = len(best_candidates(world)) > len(leader_terms(world))
+    return has_followers and not _without_heartbeats(world)
+
+
 def _without_heartbeats(world: World) -> list[int]:
     """Return the running followers and candidates that no leader of a current term reaches."""
     leaders = leader_terms(world)

@@ -10,6 +10,7 @@ import attrs
 
 from raftviz.core.session.client_retries import due_retries, keeps_asking
 from raftviz.core.session.due_timeouts import (
+    all_get_heartbeats,
     campaigners,
     heartbeats_to_deadline,
     ignoring_voters,
@@ -38,7 +39,8 @@ from raftviz.raft.reasons import BACK_OFF
 from raftviz.raft.server import Candidate, Leader, Server
 
 QUIET = "Nothing more happens until you act."
-NO_WINNER = "No server can win an election, so nothing more happens."
+NO_TIMEOUT = "Heartbeats still arrive, so no server times out. Nothing more happens."
+NO_ELECTION = "No server starts an election, so nothing more happens."
 RECORDING_ENDS = "The recording ends here."
 ELECTIONS_REPEAT = "The next elections fail, too. Nothing else happens."
 ELECTIONS_IGNORED = "Servers with a leader ignore these elections. Nothing else happens."
@@ -83,7 +85,10 @@ def _standstill_on_whiteboard(moment: Moment) -> str:
         return ELECTIONS_IGNORED if is_ignored else ELECTIONS_REPEAT
     if keeps_asking(moment):
         return REQUESTS_REPEAT
-    return QUIET if working_leader(World.aside(moment)) else NO_WINNER
+    world = World.aside(moment)
+    if working_leader(world):
+        return QUIET
+    return NO_TIMEOUT if all_get_heartbeats(world) else NO_ELECTION
 
 
 def _awaits_move(session: Session) -> bool:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection
 
+from raftviz.core.analysis.defeats import may_gain_by_messages, may_win_anyway, may_win_term
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.explain.majorities.argument import (
@@ -77,6 +78,8 @@ def defeat_argument(
     members = moment.history.settings.cluster.configuration_of(own)
     if members.outgoing or (refusing and not isinstance(own.role, Candidate)):
         return None  # During joint consensus, one majority does not decide.
+    if refusing and may_win_term(moment, own):
+        return None
     term, voters = own.current_term if refusing else NEVER, frozenset(members.voters)
     newer, spent = _refusers([hosts[voter] for voter in voters], own, term)
     answers = election_at(moment, candidate, term).answers if refusing else {}
@@ -100,17 +103,17 @@ def defeat_argument(
     if against is not newer and voter.id in by_vote:
         whom = "itself" if voter.voted_for == voter.id else name(voter.voted_for)
         reason = say("it has <voted> for {whom}", whom=whom)
-    claim = " <term> {term}: every <majority> includes a server that "
     if against is newer:
-        claim = ": every <majority> includes a server whose log is more up-to-date"
-        group = _newer_group(moment, newer)
+        trait, group = "whose log is more up-to-date", _newer_group(moment, newer)
     elif against is spent:
         first, *others = {hosts[server].server.voted_for for server in spent}
-        claim += "has already voted in this term"
+        trait = "that has already voted in this term"
         group = ServerGroup(spent, f"voted for {'others' if others else name(first)}")
     else:
-        claim, group = claim + "must refuse", ServerGroup(against, "must refuse")
-    template = "{me} cannot win" + claim + ". {voter} is in both groups, and {refuses}: {reason}."
+        trait, group = "that must refuse", ServerGroup(against, "must refuse")
+    template = _verdict(moment, candidate, is_imagined=not refusing, is_by_logs=against is newer)
+    template += f": every <majority> includes a server {trait}. "
+    template += "{voter} is in both groups, and {refuses}: {reason}."
     me, refuses = name(candidate), "refuses" if refusing else "would refuse"
     phrase = say(template, me=me, term=term, voter=name(voter.id), refuses=refuses, reason=reason)
     reached = {candidate, *answers}
@@ -121,6 +124,15 @@ def defeat_argument(
     groups = group, ServerGroup(asked, f"{me} would need", term if refusing else 0)
     section = "§5.4.1" if against is newer else "§5.2"
     return Argument(groups, voter.id, phrase, section, premises_of(moment.state))
+
+
+def _verdict(moment: Moment, candidate: int, *, is_imagined: bool, is_by_logs: bool) -> str:
+    """Return the template for the widest defeat that is certain."""
+    if is_imagined and may_win_anyway(moment, candidate):
+        return "With these logs, a new <election> of {me} would fail"
+    if is_by_logs and not may_gain_by_messages(moment, candidate):
+        return "{me} cannot win"
+    return "{me} cannot win <term> {term}"
 
 
 def _refusers(voters: list[Host], candidate: Server, term: int) -> tuple[frozenset[int], ...]:

@@ -6,8 +6,8 @@ from functools import partial
 
 import attrs
 
+from raftviz.core.analysis import defeats
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.explain.guarantees import may_predict_defeat
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import reachable
@@ -39,7 +39,9 @@ class Prospect(Enum):
     UNREACHABLE = auto()
     """The candidate reaches too few servers."""
     UNKNOWN = auto()
-    """Too few voters are left, but a changed rule may still let the candidate win."""
+    """Too few voters are left, but a changed rule, a crash or a late message may still let the candidate win."""
+    REPLACED = auto()
+    """The candidate has started another election."""
 
 
 @attrs.frozen
@@ -107,7 +109,7 @@ class ShownElection:
     @property
     def is_going_on(self) -> bool:
         """Whether the candidate has a next move."""
-        return self.prospect in (Prospect.OPEN, Prospect.NEXT_TERM, Prospect.UNKNOWN)
+        return self.prospect not in (Prospect.WON, Prospect.LOG_BEHIND, Prospect.UNREACHABLE)
 
 
 def shown_election(moment: Moment) -> ShownElection | None:
@@ -151,30 +153,26 @@ def _has_votes_left(moment: Moment, candidate: Server) -> bool:
     rules, term = ElectionRules.at(moment), candidate.current_term
     hosts = moment.state.hosts.values()
     voters = {host.id for host in hosts if rules.is_free(host.server, candidate.id, term)}
-    return rules.can_win(candidate, voters)
+    return rules.can_win(candidate, voters | defeats.votes_in_flight(moment, candidate))
 
 
 def missing_voters(moment: Moment, election: ShownElection) -> tuple[list[int], list[int]]:
-    """Return two lists of servers that have not answered the candidate.
+    """Return two lists of servers whose votes the candidate lacks.
 
-    The first are crashed or unreachable, and their votes would still be enough. The second would refuse.
+    The first are crashed or unreachable, and their votes would still be enough. The second have not
+    answered, and would refuse.
     """
     candidate = moment.state.hosts[election.candidate].server
     if not isinstance(candidate.role, Candidate):
         return [], []
     members = moment.history.settings.cluster.configuration_of(candidate)
-    granted = candidate.role.granted
+    voters = {*filter(members.has_vote, moment.state.hosts)}
     refusing = {voter for voter, answer in election.answers.items() if not answer.is_granted}
-    silent = {*filter(members.has_vote, moment.state.hosts.keys() - granted - refusing)}
-    rules, hosts = ElectionRules.at(moment), moment.state.hosts
-    willing = {
-        voter
-        for voter in silent
-        if rules.is_free(hosts[voter].server, candidate.id, election.term)
-        and rules.accepts_log(hosts[voter].server, *rules.last_log(candidate))
-    }
-    can_win = rules.can_win(candidate, {*granted, *willing})
-    return sorted(willing - {*election.unasked} if can_win else ()), sorted(silent - willing)
+    possible = defeats.possible_voters(moment, candidate)
+    near = {*reachable(moment.state, acts.ReachVoters, candidate.id)}
+    absent = (voters & possible) - defeats.possible_voters(moment, candidate, near)
+    can_win = ElectionRules.at(moment).can_win(candidate, possible)
+    return sorted(absent if can_win else ()), sorted(voters - possible - refusing)
 
 
 def _election_of(record: Record) -> tuple[int, int] | None:
@@ -206,18 +204,22 @@ def election_at(moment: Moment, candidate: int, term: int) -> ShownElection:
         return ShownElection(candidate, term, answers, Prospect.WON)
     refusing = {voter for voter, answer in answers.items() if not answer.is_granted}
     for_ever = {voter for voter in refusing if answers[voter].has_better_log}
-    if not isinstance(role, Candidate) or server.current_term != term:
+    if not isinstance(role, Candidate):
         return ShownElection(candidate, term, answers, Prospect.NEXT_TERM)
+    if server.current_term != term:
+        return ShownElection(candidate, term, answers, Prospect.REPLACED)
     near = {*reachable(state, acts.ReachVoters, candidate)}
     unasked = tuple(sorted(filter(members.has_vote, near - role.granted - refusing)))
     can_win = partial(ElectionRules.at(moment).can_win, server)
-    if can_win({*role.granted, *unasked}, refusing):
+    if can_win({*role.granted, *unasked, *defeats.votes_in_flight(moment, server)}, refusing):
         prospect = Prospect.OPEN
-    elif not may_predict_defeat(moment):
+    elif not defeats.may_predict_defeat(moment) or defeats.may_win_term(moment, server, near):
         prospect = Prospect.UNKNOWN
     elif can_win({candidate, *near} - for_ever):
         prospect = Prospect.NEXT_TERM
-    elif can_win(state.hosts.keys() - for_ever):
+    elif defeats.may_gain_by_messages(moment, candidate):
+        prospect = Prospect.UNKNOWN
+    elif can_win(state.hosts.keys() - for_ever) or defeats.may_win_term(moment, server):
         prospect = Prospect.UNREACHABLE
     else:
         prospect = Prospect.LOG_BEHIND

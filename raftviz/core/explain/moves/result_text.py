@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.explain.effect_text import EffectText, is_unusual
 from raftviz.core.explain.effects import Effect, effects_since, holders, is_retry, merged
@@ -12,13 +11,8 @@ from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
-from raftviz.core.explain.moves.election import (
-    Prospect,
-    ShownElection,
-    missing_voters,
-    other_vote,
-    shown_election,
-)
+from raftviz.core.explain.moves.election import Prospect, shown_election
+from raftviz.core.explain.moves.prospect_text import prospect_sentence
 from raftviz.core.explain.retry_text import retry_sentence
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import PlayedMove
@@ -29,13 +23,13 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_RESULT, Mishap
 from raftviz.core.sim.moment_counts import hides_rules, known_cluster
-from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
+from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW
 from raftviz.raft.sentences import Text, paragraph, say
-from raftviz.raft.server import Candidate, Leader, Server
+from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 
 YOU_PLAY = "You play the network and the <timers>: nothing happens until you move."
@@ -133,15 +127,7 @@ class _MoveTeller:
             yield self._told(commit)
         yield from self._rejection()
         yield from self._mishap()
-        voting = why.START_ELECTION, why.RESEND_VOTE_REQUESTS, why.COUNT_VOTE, why.NOTE_REFUSAL
-        is_voting = any(record.has(*voting) for _, record in move.records)
-        if is_voting and (election := shown_election(moment)):
-            number = max([move.first, *(vote.number for vote in election.answers.values())])
-            refusing = [voter for voter, vote in election.answers.items() if not vote.is_granted]
-            refusing.sort(key=lambda voter: election.answers[voter].number < move.first)
-            if refusing and (argument := defeat_argument(moment, election.candidate, refusing)):
-                yield MoveResult(number, argument.phrase, argument.section, argument)
-            yield MoveResult(number, self._prospect(election), "§5.2, §5.4.1")
+        yield from self._election()
         yield from waiting
         for number, record, _ in self._received:
             if record.has(why.INSTALL):
@@ -189,69 +175,22 @@ class _MoveTeller:
                 me = self._naming.mentions(win.servers)
                 yield say(template, me=me, rival=self._name(rival), own=own, term=win.term)
 
-    def _prospect(self, election: ShownElection) -> Text:
-        server, answers = self._hosts[election.candidate].server, election.answers
-        refusing = [voter for voter, answer in answers.items() if not answer.is_granted]
-        better = [voter for voter in refusing if answers[voter].has_better_log]
-        rules = ElectionRules.at(self._moment)
-        absent, unwilling = missing_voters(self._moment, election)
-        against = {voter: self._hosts[voter].server for voter in sorted({*refusing, *unwilling})}
-        spent = [voter for voter in against if other_vote(against[voter], server.id, election.term)]
-        others = [voter for voter in against if voter not in (spent or refusing)]
-        cannot_win = "{me} cannot win <term> {term}" + (" without {absent}" if absent else "")
-        also = " It cannot get the vote of {others} either." if others else ""
-        if not isinstance(server.role, Candidate):
-            template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
-        elif election.prospect is Prospect.OPEN and not answers:
-            template = "{me} timed out, and asks for <votes>[ in <term> {term}]."
-            if not (self._moment.staging.hides_moves or self._moment.staging.is_slide):
-                template += " You are the network: which servers does its request reach?"
-        elif election.prospect in (Prospect.OPEN, Prospect.UNKNOWN):
-            template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
-            if refusing and election.prospect is Prospect.UNKNOWN:
-                template += " It got no vote from {refusing}."
-        elif election.prospect is Prospect.NEXT_TERM and spent:
-            template = cannot_win + ", because {spent} had already <voted> in this term." + also
-        elif election.prospect is Prospect.NEXT_TERM:
-            template = cannot_win + ", because {refusing} refused." + also
-        else:
-            template = _hopeless_template(election, server, rules, [against[v] for v in better])
-            template = self._attempt(election) + template
-        granted = server.role.granted if isinstance(server.role, Candidate) else ()
-        votes = len(rules.count(server, granted).agreed)
-        return say(
-            template,
-            me=self._name(server.id),
-            term=election.term,
-            now=server.current_term,
-            votes=counted(votes, "vote"),
-            needed=rules.needed_text(server),
-            refusing=self._naming.mentions(refusing),
-            better=self._naming.mentions(better),
-            absent=self._naming.mentions(absent),
-            spent=self._naming.mentions(spent),
-            others=self._naming.mentions(others),
-            of_voters=self._lacking_group(
-                rules.count(server, {*granted, *answers, *election.unasked})
-            ),
-        )
-
-    def _attempt(self, election: ShownElection) -> str:
-        """Return the template for what a hopeless candidate has done. A slide has no list of moves that says it."""
-        if not self._moment.staging.is_slide:
-            return ""
-        if isinstance(self._move.act, acts.Elect) and not election.answers:
-            return "{me} timed out, and asks for <votes>[ in <term> {term}]. "
-        is_asking = isinstance(self._move.act, acts.ReachVoters)
-        return "{me} has {votes}[ in <term> {term}]. " if is_asking else ""
-
-    def _lacking_group(self, count: QuorumCount) -> Text:
-        """In joint consensus, name the first group of voters in which a count is too low."""
-        for age, group in zip(("old", "new"), count.groups, strict=False):
-            if count.members.outgoing and group.missing:
-                voters = self._naming.mentions(group.voters)
-                return say(" of the {age} members ({voters})", age=age, voters=voters)
-        return ""
+    def _election(self) -> Iterator[MoveResult]:
+        """Tell how far a candidate has come. For a request of its earlier election, only tell the answer."""
+        move, moment = self._move, self._moment
+        voting = why.START_ELECTION, why.RESEND_VOTE_REQUESTS, why.COUNT_VOTE, why.NOTE_REFUSAL
+        is_voting = any(record.has(*voting) for _, record in move.records)
+        if not (is_voting and (election := shown_election(moment))):
+            return
+        number = max([move.first, *(vote.number for vote in election.answers.values())])
+        if election.prospect is Prospect.REPLACED:
+            yield MoveResult(number)
+            return
+        refusing = [voter for voter, vote in election.answers.items() if not vote.is_granted]
+        refusing.sort(key=lambda voter: election.answers[voter].number < move.first)
+        if refusing and (argument := defeat_argument(moment, election.candidate, refusing)):
+            yield MoveResult(number, argument.phrase, argument.section, argument)
+        yield MoveResult(number, prospect_sentence(move, election), "§5.2, §5.4.1")
 
     # Logs
 
@@ -408,25 +347,3 @@ class _MoveTeller:
                 servers=self._naming.mentions({*servers}),
             )
             yield MoveResult(numbers[0], sentence, "§5.2")
-
-
-def _hopeless_template(
-    election: ShownElection, candidate: Server, rules: ElectionRules, better: list[Server]
-) -> str:
-    """Say why no later term helps a candidate. The ``better`` servers have refused because of its log."""
-    is_final = election.prospect is Prospect.LOG_BEHIND
-    if None in rules.count(candidate).missing:
-        return "{me} cannot win: by the changed rule, no number of <votes> is enough."
-    if better and not all(map(rules.votes_like_raft, (candidate, *better))):
-        cannot_win = "{me} cannot win" if is_final else "{me} cannot win now"
-        return cannot_win + ": by the changed rule, its log gets no <vote> from {better}."
-    if is_final:
-        return "{me} cannot win, because its log is less up-to-date than that of {better}."
-    if better:
-        return (
-            "{me} cannot win now: its log is less up-to-date than that of {better}, and too "
-            "few others can respond."
-        )
-    if rules.count(candidate).needs_majority:
-        return "{me} cannot win now, because it cannot reach a <majority>{of_voters}."
-    return "{me} cannot win now, because it cannot get {needed} <votes>."

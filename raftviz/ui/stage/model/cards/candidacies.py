@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from raftviz.core.analysis.answers import Candidacy, PositionAnswers, RestartChances
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.explain.guarantees import may_predict_defeat
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.raft.addresses import standard_name
 from raftviz.ui.stage.model.cards.notes import Lines, RowNote
@@ -27,12 +26,12 @@ def with_candidacies(
     if (election := election_of(state, NO_SUBJECT)) and election.is_going_on:
         return table
     candidacies = {candidacy.server: candidacy for candidacy in answers.candidacies}
-    notes = {server: _chance(candidacy) for server, candidacy in candidacies.items()}
+    notes = {
+        server: _chance(candidacy)
+        for server, candidacy in candidacies.items()
+        if not candidacy.is_uncertain
+    }
     notes.update(_restart_chances(answers.restarts))
-    if not may_predict_defeat(state.moment):
-        losers = [server for server, candidacy in candidacies.items() if not candidacy.can_win]
-        for server in (*losers, *answers.restarts.never):
-            del notes[server]
     if asking := candidacies.get(selected):
         logs = {row.server: row.body.log for row in table.rows}
         last = logs[selected].last_index, logs[selected].last_term

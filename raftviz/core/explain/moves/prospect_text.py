@@ -1,0 +1,103 @@
+"""The sentence about an election that a move has not won. It predicts a defeat only if this is certain."""
+
+from raftviz.core.analysis.defeats import votes_in_flight
+from raftviz.core.analysis.election_rules import ElectionRules
+from raftviz.core.explain.moves.election import Prospect, ShownElection, missing_voters, other_vote
+from raftviz.core.session.moves import PlayedMove
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.quorum_counts import QuorumCount
+from raftviz.raft.sentences import Text, say
+from raftviz.raft.server import Candidate, Server
+from raftviz.system.plurals import counted
+
+
+def prospect_sentence(move: PlayedMove, election: ShownElection) -> Text:
+    """Say how many votes a candidate has after a move, or why it cannot win."""
+    moment, answers = move.end, election.answers
+    hosts, names, rules = moment.state.hosts, moment.naming.mentions, ElectionRules.at(moment)
+    server = hosts[election.candidate].server
+    granted = server.role.granted if isinstance(server.role, Candidate) else ()
+    refusing = [voter for voter, answer in answers.items() if not answer.is_granted]
+    better = [voter for voter in refusing if answers[voter].has_better_log]
+    absent, unwilling = missing_voters(moment, election)
+    against = {voter: hosts[voter].server for voter in sorted({*refusing, *unwilling})}
+    spent = [voter for voter in against if other_vote(against[voter], server.id, election.term)]
+    others = [voter for voter in against if voter not in (*(spent or refusing), *absent)]
+    late = sorted(votes_in_flight(moment, server) - {*granted, *election.unasked})
+    by_changed_rule = not all(map(rules.votes_like_raft, (server, *(against[v] for v in better))))
+    if not isinstance(server.role, Candidate):
+        template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
+    elif election.prospect is Prospect.OPEN and not answers:
+        template = "{me} timed out, and asks for <votes>[ in <term> {term}]."
+        if not (moment.staging.hides_moves or moment.staging.is_slide):
+            template += " You are the network: which servers does its request reach?"
+    elif election.prospect is Prospect.NEXT_TERM:
+        template = "{me} cannot win <term> {term}" + (" without {absent}" if absent else "")
+        reason = "{spent} had already <voted> in this term" if spent else "{refusing} refused"
+        template += f", because {reason}."
+        template += " It cannot get the vote of {others} either." if others else ""
+    elif election.prospect is not Prospect.OPEN and better and by_changed_rule:
+        template = "{me} is not elected: by the changed rule, its log gets no <vote> from {better}."
+    elif election.is_going_on:
+        template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
+        if late:
+            template += " The votes of {late} are" if late[1:] else " The vote of {late} is"
+            template += " still in flight."
+        elif refusing and election.prospect is Prospect.UNKNOWN:
+            template += " It got no vote from {refusing}."
+    else:
+        template = _attempt(move, election) + _hopeless_template(election, server, rules, better)
+    count = rules.count(server, {*granted, *answers, *election.unasked})
+    return say(
+        template,
+        me=moment.naming.mention(server.id),
+        term=election.term,
+        now=server.current_term,
+        votes=counted(len(rules.count(server, granted).agreed), "vote"),
+        needed=rules.needed_text(server),
+        refusing=names(refusing),
+        better=names(better),
+        absent=names(absent),
+        spent=names(spent),
+        others=names(others),
+        late=names(late),
+        of_voters=_lacking_group(moment, count),
+    )
+
+
+def _attempt(move: PlayedMove, election: ShownElection) -> str:
+    """Return the template for what a hopeless candidate has done. A slide has no list of moves that says it."""
+    if not move.end.staging.is_slide:
+        return ""
+    if isinstance(move.act, acts.Elect) and not election.answers:
+        return "{me} timed out, and asks for <votes>[ in <term> {term}]. "
+    is_asking = isinstance(move.act, acts.ReachVoters)
+    return "{me} has {votes}[ in <term> {term}]. " if is_asking else ""
+
+
+def _hopeless_template(
+    election: ShownElection, candidate: Server, rules: ElectionRules, better: list[int]
+) -> str:
+    """Say why no later term helps a candidate. The ``better`` servers have refused because of its log."""
+    if None in rules.count(candidate).missing:
+        return "{me} cannot win: by the changed rule, no number of <votes> is enough."
+    if election.prospect is Prospect.LOG_BEHIND:
+        return "{me} cannot win, because its log is less up-to-date than that of {better}."
+    if better:
+        return (
+            "{me} cannot win now: its log is less up-to-date than that of {better}, and too "
+            "few others can respond."
+        )
+    if rules.count(candidate).needs_majority:
+        return "{me} cannot win now, because it cannot reach a <majority>{of_voters}."
+    return "{me} cannot win now, because it cannot get {needed} <votes>."
+
+
+def _lacking_group(moment: Moment, count: QuorumCount) -> Text:
+    """In joint consensus, name the first group of voters in which a count is too low."""
+    for age, group in zip(("old", "new"), count.groups, strict=False):
+        if count.members.outgoing and group.missing:
+            voters = moment.naming.mentions(group.voters)
+            return say(" of the {age} members ({voters})", age=age, voters=voters)
+    return ""
