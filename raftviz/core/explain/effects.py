@@ -10,7 +10,7 @@ import attrs
 
 from raftviz.core.explain.entry_words import MOST_NAMED
 from raftviz.core.explain.guarantees import guarantees_hold
-from raftviz.core.properties.check_context import must_keep
+from raftviz.core.properties.commit_terms import covering_term, must_keep
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
@@ -111,7 +111,7 @@ def holders(entry: Entry, moment: Moment, count: int) -> set[int]:
 
 
 def is_uncounted_copy(entry: Entry, deletion: Effect, moment: Moment) -> bool:
-    """Return whether a deleted entry was committed in a term that the deleting server has not reached."""
+    """Return whether a deleted entry was committed only in terms that the deleting server has not reached."""
     branch = moment.branch
     commit = branch.committed(deletion.number).event_of(entry.index, entry.term)
     if commit is None:
@@ -119,11 +119,26 @@ def is_uncounted_copy(entry: Entry, deletion: Effect, moment: Moment) -> bool:
     if commit < 0:  # The term is unknown, but correct Raft deletes no other committed entries.
         return guarantees_hold(moment)
     record = branch[deletion.number]
-    match record.before, record.after, branch[commit].after:
-        case Host(server=old), Host(server=new), Host(server=committer):
+    match record.before, record.after:
+        case Host(server=old), Host(server=new):
             term = max(old.current_term, new.current_term)
-            return not must_keep(old.log, term, committer.current_term)
+            commit_terms = _covering_terms(entry, branch, deletion.number)
+            return not any(must_keep(old.log, term, commit_term) for commit_term in commit_terms)
     return False
+
+
+def _covering_terms(entry: Entry, branch: Branch, count: int) -> Iterator[int]:
+    """Yield the terms in which a commit index has covered an entry in the first ``count`` events."""
+    for number in reversed(range(count)):
+        record = branch[number]
+        match record.before, record.after:
+            case Host(server=old), Host(server=new) as host:
+                if entry not in new.log.slice_with_compacted(entry.index, entry.index):
+                    continue
+                if new.commit_index >= entry.index:
+                    yield covering_term(host, entry)
+                if isinstance(new.role, Leader) and old.log.last_index < entry.index:
+                    return  # This event has created the entry.
 
 
 def is_retry(effect: Effect, branch: Branch) -> bool:

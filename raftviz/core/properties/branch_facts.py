@@ -85,6 +85,11 @@ class BranchFacts:
             self._facts[key] = Fact(value, server, event)
         return known
 
+    def add(self, key: Hashable, value: Hashable, server: int, event: int) -> Fact:
+        """Store and return a fact whose key is known to be new."""
+        fact = self._facts[key] = Fact(value, server, event)
+        return fact
+
     def last_change(self, server: int, field: str, count: int) -> int:
         """Return the number of the last event that changed ``field`` of ``server``, or -1.
 

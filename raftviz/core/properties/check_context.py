@@ -6,12 +6,12 @@ import attrs
 import msgspec
 
 from raftviz.core.properties.branch_facts import BranchFacts, Fact
+from raftviz.core.properties.commit_terms import DIVERGED, note_commits
 from raftviz.core.properties.properties import BrokenAssumption
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
@@ -32,7 +32,8 @@ class Breach:
     ``servers`` are the servers that violate the property. ``earlier`` is the number of the earlier
     event that contradicts the checked event, or -1. ``index`` is the log index that the violation
     is about, or 0. ``key`` distinguishes several violations by the same servers. ``assumption`` is
-    the broken assumption that explains the violation, if the check has found one.
+    the broken assumption that explains the violation, if the check has found one. ``lost`` is as in
+    ``Violation``.
     """
 
     explanation: Text
@@ -41,6 +42,7 @@ class Breach:
     index: int = 0
     key: Hashable = 0
     assumption: BrokenAssumption | None = None
+    lost: tuple[Entry, ...] = ()
 
 
 Check = Callable[["CheckContext"], Breach | None]
@@ -68,6 +70,8 @@ class CheckContext(msgspec.Struct, gc=False):
     """The old and the new log are equal up to this index. If the event did not change the log,
     this is 0.
     """
+    commits: Sequence[Fact] = ()
+    """The facts about the entries whose commit term this event has set or lowered."""
     conflict: Fact | None = None
     """The fact about an earlier event in which a server applied a different entry at the same
     index. If there was no such event, this is None.
@@ -167,40 +171,40 @@ def log_holds(log: Log, index: int, term: int) -> bool:
     return index < log.snapshot_index or log.term_at(index) == term
 
 
-def must_keep(log: Log, term: int, commit_term: int) -> bool:
-    """Return whether a server with this log and term must keep what was first committed in ``commit_term``.
+@attrs.frozen(eq=False, repr=False)
+class PastElection:
+    """A leader right after its election. ``highest_term`` also considers all previous elections."""
 
-    A server in an earlier term was not counted for the commit. It can still follow an outdated leader
-    that lacks the entry (§5.4). If a term is unknown or forgotten, the log shows which term was reached.
-    """
-    return max(term, log.last_term) >= commit_term
+    leader: Server
+    event: int
+    highest_term: int
+    previous: "PastElection | None"
 
 
-def _commit_term(host: Host) -> int:
-    """Return the latest term in which the entries up to a server's commit index can have been committed."""
-    server = host.server
-    if "current_term" not in host.unknown:
-        return server.current_term
-    # Each commit includes an entry of its term. Only a leader is sure to have this entry.
-    return server.log.last_term if isinstance(server.role, Leader) else NEVER
+def note_election(facts: BranchFacts, leader: Server, event: int) -> None:
+    """Store a new leader, so that later commits of lower terms can be compared with its log."""
+    previous = facts.latest("election")
+    highest_term = max(leader.current_term, previous.highest_term if previous else 0)
+    facts.note_latest("election", PastElection(leader, event, highest_term, previous), event)
 
 
 def note_initial_facts(facts: BranchFacts, hosts: Sequence[Host], event: int) -> None:
     """Store facts about the servers before the first event, so that checks can use them later."""
-    committed = 0
     for host in hosts:
         server, log = host.server, host.server.log
         previous = log.snapshot_term
         for entry in log:
-            key = ("entry", entry.index, entry.term)
-            facts.first(key, (previous, entry.content), server.id, event)
+            shown = (previous, entry.content)
+            known = facts.first(("entry", entry.index, entry.term), shown, server.id, event)
+            if known is not None and known.value != shown:
+                facts.first(DIVERGED, None, server.id, event)
             previous = entry.term
-        for entry in log.slice_with_compacted(1, server.commit_index):
-            note_committed(facts, entry, _commit_term(host), server.id, event)
-        committed = max(committed, server.commit_index)
+        note_commits(facts, host, 0, event)
+        if isinstance(server.role, Leader) and not host.unknown & _OF_LEADERS:
+            note_election(facts, server, event)
         for index, term, replica in () if host.unknown & STATE_FIELDS else _states(host):
             facts.first(("replica", index, term), replica, server.id, event)
-    if committed:
+    if committed := max((host.server.commit_index for host in hosts), default=0):
         facts.note_commit(committed, event)
 
 
@@ -210,31 +214,6 @@ def _states(host: Host) -> list[tuple[int, int, Replica]]:
     if (snapshot := server.snapshot) is not None:
         states.append((snapshot.last_included_index, snapshot.last_included_term, snapshot.replica))
     return states
-
-
-def note_committed(facts: BranchFacts, entry: Entry, term: int, server: int, event: int) -> None:
-    """Store that an entry is committed, and that ``server`` was the first to know this."""
-    facts.first(("committed", entry.index), (term, entry), server, event)
-    command = entry.command
-    if command is not None and command.client:
-        key = ("command", command.client, command.serial)
-        facts.first(key, entry.index, server, event)
-
-
-def note_commits(context: CheckContext) -> None:
-    """Store which entries this server knew to be committed before all other servers did."""
-    new, facts = context.new, context.facts
-    known = max(context.old.commit_index, facts.committed())
-    if new.commit_index > known:
-        entries = new.log.slice_with_compacted(known + 1, new.commit_index)
-        if context.unknown and (not entries or entries[0].index > known + 1):
-            # At this point of the recording, some committed entries are still unknown. Later events
-            # may contain them.
-            return
-        term = _commit_term(context.after)
-        for entry in entries:
-            note_committed(facts, entry, term, new.id, context.number)
-        facts.note_commit(new.commit_index, context.number)
 
 
 def note_replay(context: CheckContext) -> None:

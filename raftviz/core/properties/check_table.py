@@ -17,6 +17,10 @@ from raftviz.core.properties import state_machines as machines
 from raftviz.core.properties.branch_facts import BranchFacts
 from raftviz.core.properties.check_context import STATE_FIELDS, Breach, Check
 from raftviz.core.properties.client_operations import linearizability
+from raftviz.core.properties.leader_completeness import (
+    earlier_leaders_complete,
+    leader_completeness,
+)
 from raftviz.core.properties.properties import Property
 from raftviz.core.sim.history import Record
 
@@ -47,10 +51,12 @@ CHECK_TABLE = (
     _row(state.election_safety, changes.ELECTED, needs="current_term"),
     _row(step.leader_append_only, changes.LOST, needs="current_term log"),
     _row(state.log_matching, changes.LOG, needs="log"),
+    _row(leader_completeness, changes.ELECTED, needs="current_term log"),
     _row(
-        state.leader_completeness,
-        changes.ELECTED | changes.FIRST_COMMIT,
+        earlier_leaders_complete,
+        changes.COMMIT_TERM,
         needs="current_term log",
+        of=properties.LEADER_COMPLETENESS,
     ),
     _row(state.state_machine_safety, changes.APPLIED, needs="last_applied log"),
     _row(disk.commit_quorum, changes.COMMITTED, needs="current_term log"),

@@ -150,6 +150,7 @@ class Checker:
                 broken.earlier if broken.earlier < number else -1,
                 broken.index,
                 broken.assumption,
+                lost=broken.lost,
                 is_difference=raft_property in RESTATED_RULES and _is_proven_safe(facts, number),
             )
             if self._blame is not None:

@@ -8,7 +8,8 @@ from collections.abc import Mapping
 
 import attrs
 
-from raftviz.core.properties.check_context import Breach, CheckContext, log_holds, must_keep
+from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
+from raftviz.core.properties.commit_terms import commits_at, must_keep
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import known_cluster, known_variants
@@ -151,7 +152,7 @@ def durable_commits(context: CheckContext) -> Breach | None:
     index = min(context.facts.committed(), old.last_index)
     if old is new or old.last_common_index(new) >= index:
         return None
-    known = context.find(("committed", index))
+    known = next(iter(commits_at(context.facts, index)), None)
     if known is None:
         return None
     term = known.value[1].term
@@ -181,6 +182,7 @@ def durable_commits(context: CheckContext) -> Breach | None:
         frozenset({me, known.server, *holders}),
         known.event,
         index,
+        lost=(known.value[1],),
     )
 
 

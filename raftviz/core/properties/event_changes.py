@@ -3,7 +3,8 @@
 Each kind of change is one bit of an integer, because ``enum.Flag`` is slow. The checks for lower bits run first.
 """
 
-from raftviz.core.properties.check_context import CheckContext, note_commits, note_replay
+from raftviz.core.properties.check_context import CheckContext, note_replay
+from raftviz.core.properties.commit_terms import note_commits
 from raftviz.core.sim.events import TimedOut
 from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.links.network import Flight
@@ -17,8 +18,8 @@ MEMBERS = 1 << 1
 """The cluster configurations (lists of members) in the log changed."""
 UNCOMMITTED = 1 << 2
 """The commit index decreased."""
-FIRST_COMMIT = 1 << 3
-"""The server is the first one that knows that an entry is committed."""
+COMMIT_TERM = 1 << 3
+"""An entry was committed for the first time, or in a lower term than before."""
 COMMITTED = 1 << 4
 """The commit index of a leader increased."""
 ELECTED = 1 << 5
@@ -75,8 +76,11 @@ def _changes_in_memory(context: CheckContext) -> int:
             changes |= ELECTED  # A user can let a leader keep its role in a higher term.
     if new.log is not old.log:
         changes |= _changes_of_log(context)
+        if context.last_common_index < old.commit_index:
+            # After a bug, the commit index can cover entries that have only just arrived.
+            changes |= _changes_of_commits(context, context.last_common_index)
     if new.commit_index != old.commit_index:
-        changes |= _changes_of_commit_index(context)
+        changes |= _changes_of_commits(context, old.commit_index)
     if new.role is not old.role and type(new.role) is Leader:
         changes |= PROGRESS if type(old.role) is Leader else ELECTED | PROGRESS
         if new.role.tasks is not NO_TASKS:
@@ -100,14 +104,16 @@ def _changes_of_log(context: CheckContext) -> int:
     return changes
 
 
-def _changes_of_commit_index(context: CheckContext) -> int:
-    new = context.new
-    if new.commit_index < context.old.commit_index:
-        return UNCOMMITTED | MARKS
-    changes = COMMITTED | MARKS if type(new.role) is Leader else MARKS
-    if new.commit_index > context.facts.committed():
-        note_commits(context)
-        changes |= FIRST_COMMIT
+def _changes_of_commits(context: CheckContext, known: int) -> int:
+    old, new = context.old, context.new
+    changes = MARKS
+    if new.commit_index < old.commit_index:
+        changes |= UNCOMMITTED
+    elif new.commit_index > old.commit_index and type(new.role) is Leader:
+        changes |= COMMITTED
+    if commits := note_commits(context.facts, context.after, known, context.number):
+        context.commits = commits
+        changes |= COMMIT_TERM
     return changes
 
 

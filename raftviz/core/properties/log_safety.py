@@ -1,11 +1,11 @@
-"""Check election safety, log matching, leader completeness and state machine safety (Figure 3).
+"""Check election safety, log matching and state machine safety (Figure 3).
 
 The docstring of each check defines a property. Each check returns the first violation in an event.
 """
 
 from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.commit_terms import DIVERGED
 from raftviz.raft.sentences import say
-from raftviz.raft.server import Leader, Server
 
 
 def election_safety(context: CheckContext) -> Breach | None:
@@ -52,6 +52,7 @@ def log_matching(context: CheckContext) -> Breach | None:
             ("entry", entry.index, entry.term), shown, context.new.id, context.number
         )
         if known is not None and known.value != shown:
+            context.first(DIVERGED, None)
             differs = (
                 "the commands of these entries differ"
                 if known.value[1] != entry.content
@@ -85,70 +86,6 @@ def _has_installed_conflicting_snapshot(context: CheckContext) -> bool:
     log = context.new.log
     replaced = context.old.log.term_at(log.snapshot_index)
     return replaced not in (None, 0, log.snapshot_term) and not context.facts.history.is_recording
-
-
-def leader_completeness(context: CheckContext) -> Breach | None:
-    """If an entry is committed in a term, it is in the log of every leader of a higher term.
-
-    If a server knows in term t that an entry is committed, each leader of a term higher than t has
-    this entry in its log or snapshot.
-
-    A leader of an old term can still be running. It need not have the entries that a newer leader
-    commits.
-    """
-    if isinstance(context.new.role, Leader) and not isinstance(context.old.role, Leader):
-        # Find the last entry that was committed in an earlier term. If the new leader has this
-        # entry, it also has all entries before it (Log Matching).
-        index = context.facts.committed()
-        while index and _committed_in(context, index) >= context.new.current_term:
-            index -= 1
-        return _lacks(context, context.new, index)
-    index = context.new.commit_index
-    known = context.find(("committed", index))
-    if known is None or known.event != context.number:
-        # The entry was committed in an earlier event. All leaders were already checked after that
-        # event.
-        return None
-    for host in context.facts.hosts.values():
-        if host.server.current_term > context.new.current_term and host in context.leaders():
-            broken = _lacks(context, host.server, index)
-            if broken is not None:
-                return broken
-    return None
-
-
-def _committed_in(context: CheckContext, index: int) -> int:
-    known = context.find(("committed", index))
-    # In a recording, it can be unknown which entry was committed at this index.
-    return -1 if known is None else int(known.value[0])
-
-
-def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
-    known = context.find(("committed", index)) if index else None
-    log = leader.log
-    if known is None or index <= log.snapshot_index:
-        return None
-    if known.value[0] >= leader.current_term:
-        return None
-    if index <= log.last_index and log[index] == known.value[1]:
-        return None
-    # If the entry is committed in this event, the earlier event is the election of the leader.
-    elected = context.find(("leader", leader.current_term))
-    earlier = elected if elected is not None and known.event == context.number else known
-    return Breach(
-        say(
-            "{leader} is the <leader>[ of <term> {term}], but its log does not have the committed "
-            "{index:entry}. {server} knew[ in <term> {value}] that this entry was <committed>.",
-            leader=context.naming.mention(leader.id),
-            term=leader.current_term,
-            index=index,
-            server=context.naming.mention(known.server),
-            value=known.value[0],
-        ),
-        frozenset({leader.id, known.server}),
-        earlier.event,
-        index,
-    )
 
 
 def state_machine_safety(context: CheckContext) -> Breach | None:

@@ -1,12 +1,13 @@
 """Check that terms and commit indexes never decrease, and that votes and committed entries remain."""
 
-from raftviz.core.properties.check_context import Breach, CheckContext, must_keep
+from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.properties.commit_terms import deleted_commits, must_keep
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.core.sim.host import begins_with_part
 from raftviz.raft.log import Log
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.sentences import say
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Follower, Leader
 
 
 def monotonic_term(context: CheckContext) -> Breach | None:
@@ -132,11 +133,12 @@ def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event:
 
 
 def leader_append_only(context: CheckContext) -> Breach | None:
-    """A leader never deletes or replaces entries in its own log while it is the leader."""
+    """A leader never deletes or replaces entries in its own log, not even in the event of its election."""
     old, new = context.old, context.new
     if (
-        context.last_common_index >= old.log.last_index
-        or not isinstance(old.role, Leader)
+        new.log is old.log  # Only the disk has changed.
+        or context.last_common_index >= old.log.last_index
+        or isinstance(old.role, Follower)
         or not isinstance(new.role, Leader)
         or old.current_term != new.current_term
     ):
@@ -157,10 +159,10 @@ def leader_append_only(context: CheckContext) -> Breach | None:
 
 
 def committed_entries_kept(context: CheckContext) -> Breach | None:
-    """If an entry was first committed in term T, no server deletes it while its own term is T or later.
+    """A server that has reached the commit term of an entry never deletes the entry.
 
-    The entry stays in the log of such a running server, and on its disk even in a crash. But a snapshot
-    may replace the entry. A server that knows of the commit has reached T.
+    The entry stays in the log of such a running server, and on its disk. But a crash may lose an unsaved
+    copy, and a snapshot may replace the entry. A server that knows of the commit has reached its term.
 
     A disk is judged by what it stored before the event, because one write can save both an earlier
     deletion and a later term.
@@ -194,25 +196,25 @@ def no_panic(context: CheckContext) -> Breach | None:
 def _lost(
     context: CheckContext, old: Log, new: Log, term: int, commit_index: int, where: str
 ) -> Breach | None:
-    kept = old.last_common_index(new)
-    lost = kept + 1
-    if kept >= old.last_index or lost <= new.snapshot_index or lost > context.facts.committed():
+    lost = [
+        commit
+        for commit in deleted_commits(context.facts, old, new)
+        if commit.value[1].index <= commit_index or must_keep(old, term, commit.value[0])
+    ]
+    if not lost:
         return None
-    known = context.find(("committed", lost))
-    if known is None or (lost > old.snapshot_index and old[lost] != known.value[1]):
-        return None
-    if lost > commit_index and not must_keep(old, term, known.value[0]):
-        return None
+    known, index = lost[0], lost[0].value[1].index
     return Breach(
         say(
             "{server} lost {lost:entry} from its {where}, although {other_server} knew that this entry "
             "was <committed>.",
             server=context.naming.mention(context.new.id),
-            lost=lost,
+            lost=index,
             where=where,
             other_server=context.naming.mention(known.server),
         ),
         frozenset({context.new.id, known.server}),
         known.event,
-        lost,
+        index,
+        lost=tuple([commit.value[1] for commit in lost]),
     )

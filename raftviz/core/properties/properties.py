@@ -9,6 +9,7 @@ from collections.abc import Iterable
 
 import attrs
 
+from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Phrase, as_phrase, say
 
 
@@ -110,8 +111,8 @@ VOTE_ONCE = Property(
 COMMITTED_ENTRIES_KEPT = Property(
     "Committed Entries Kept",
     "§5.4",
-    "A server never loses a committed entry once it has reached the <term> in which the entry was first "
-    "committed.",
+    "A server never deletes an entry once it has reached a <term> in which the entry was committed. "
+    "A crash may lose an unsaved copy, and a snapshot may replace the entry.",
 )
 WRITE_BEFORE_SENDING = Property(
     "Write Before Sending",
@@ -241,7 +242,8 @@ class Violation:
     ``assumption`` describes it. ``cause`` has the sentences of ``account`` about the cause. If only
     built-in bugs can be the cause, ``bugs`` has their names instead, because a lesson can hide them.
     ``is_difference`` marks a difference from Raft that is no harm: the property is one of the
-    ``RESTATED_RULES``, and the changed rules are proven safe for the run.
+    ``RESTATED_RULES``, and the changed rules are proven safe for the run. If a server has deleted committed
+    entries or leads without them, ``lost`` has these entries, in the order of the log.
     """
 
     property: Property
@@ -256,6 +258,7 @@ class Violation:
     cause: str = attrs.field(default="", eq=False)
     bugs: tuple[str, ...] = attrs.field(default=(), eq=False)
     is_difference: bool = attrs.field(default=False, eq=False)
+    lost: tuple[Entry, ...] = attrs.field(default=(), eq=False, repr=False)
 
     @builtins.property
     def heading(self) -> str:

@@ -230,13 +230,13 @@ def _agrees(commits: _Commits, new: _Commit) -> bool:
             break
         count = min(len(ours), len(theirs))
         ours, theirs = ours[-count:], theirs[-count:]
-        if ours != theirs and any(map(_are_rivals, ours, theirs)):
+        if ours != theirs and any(map(are_rivals, ours, theirs)):
             return False
         last -= count
     return True
 
 
-def _are_rivals(entry: Entry, other: Entry) -> bool:
+def are_rivals(entry: Entry, other: Entry) -> bool:
     """Return whether two entries certainly differ. A recording can omit a command, or its client."""
     first, second = entry.command, other.command
     if entry.term != other.term:

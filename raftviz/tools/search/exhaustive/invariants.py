@@ -10,7 +10,8 @@ from collections.abc import Iterator, Sequence
 import attrs
 
 from raftviz.core.properties import properties
-from raftviz.core.properties.check_context import is_correct, must_keep
+from raftviz.core.properties.check_context import is_correct
+from raftviz.core.properties.commit_terms import must_keep
 from raftviz.core.properties.durability import confirmers, has_confirmed_entries, unsaved_content
 from raftviz.core.properties.properties import Property
 from raftviz.raft.addresses import STANDARD_NAMING
@@ -35,14 +36,16 @@ class GhostState:
     """The earlier events that the exhaustive search remembers in a state.
 
     - ``leaders[term]``: the leader that was elected in this term, or 0.
-    - ``committed``: the committed entries, each with the term in which it was committed.
+    - ``committed``: the committed entries, each with the lowest term in which it was committed.
     - ``requests`` and ``crashes``: the numbers of client requests and of crashes so far.
+    - ``elections``: the term of each leader, with its entries at its election.
     """
 
     leaders: tuple[int, ...]
     committed: tuple[tuple[int, Entry], ...] = ()
     requests: int = 0
     crashes: int = 0
+    elections: frozenset[tuple[int, tuple[Entry, ...]]] = frozenset()
 
     def renamed(self, names: Names) -> "GhostState":
         """Return the same past events after the servers have got new numbers."""
@@ -80,18 +83,16 @@ def update_past(past: GhostState, outcome: InputOutcome) -> tuple[GhostState, tu
     """
     old, new = outcome.before.server, outcome.after.server
     broken: list[str] = []
-    leaders, committed = past.leaders, past.committed
+    leaders, committed, elections = past.leaders, past.committed, past.elections
     if is_elected(outcome):
+        elections |= {(new.current_term, tuple(new.log))}
         known = leaders[new.current_term]
         if known not in (0, new.id):
             broken.append(properties.ELECTION_SAFETY.name)
         else:
             leaders = (*leaders[: new.current_term], new.id, *leaders[new.current_term + 1 :])
-    if new.commit_index > len(committed):
-        committed += tuple(
-            (new.current_term, entry)
-            for entry in new.log.slice(len(committed) + 1, new.commit_index)
-        )
+    if new.commit_index > min(old.commit_index, len(committed)):
+        committed = _with_commits(committed, new)
     if any(
         entry != committed[entry.index - 1][1]
         for entry in new.log.slice(old.last_applied + 1, new.last_applied)
@@ -104,7 +105,20 @@ def update_past(past: GhostState, outcome: InputOutcome) -> tuple[GhostState, tu
         for client, message in outcome.sent
     ):
         broken.append(properties.CORRECT_RESPONSES.name)
-    return attrs.evolve(past, leaders=leaders, committed=committed), tuple(broken)
+    later = attrs.evolve(past, leaders=leaders, committed=committed, elections=elections)
+    return later, tuple(broken)
+
+
+def _with_commits(
+    committed: tuple[tuple[int, Entry], ...], server: Server
+) -> tuple[tuple[int, Entry], ...]:
+    """Add the entries that a server's commit index covers. The commit term of a known entry can fall."""
+    covered = server.log.slice(1, server.commit_index)
+    own_term = max([server.current_term, *(entry.term for entry in covered)])
+    known = [
+        (min(term, own_term) if entry in covered else term, entry) for term, entry in committed
+    ]
+    return (*known, *((own_term, entry) for entry in covered[len(committed) :]))
 
 
 def _is_among(committed: tuple[tuple[int, Entry], ...], client: int, serial: int) -> bool:
@@ -130,13 +144,12 @@ def _loses_committed(past: GhostState, outcome: InputOutcome) -> bool:
     return False
 
 
-def lacks_committed(past: GhostState, leader: Server) -> bool:
-    """Return whether the log of a leader lacks an entry that was committed in an earlier term."""
-    log = leader.log
+def _has_incomplete_leader(past: GhostState) -> bool:
+    """Return whether a leader was elected without an entry that is committed in a lower term."""
     return any(
-        term < leader.current_term
-        and not (entry.index <= log.last_index and log[entry.index] == entry)
-        for term, entry in past.committed
+        commit_term < term and entry not in entries
+        for commit_term, entry in past.committed
+        for term, entries in past.elections
     )
 
 
@@ -167,10 +180,7 @@ def violated_invariants(
     commits = new.commit_index > old.commit_index
     if new.log is not old.log and not all(_match(new.log, state.server.log) for state in states):
         yield properties.LOG_MATCHING.name
-    if (is_elected(outcome) or commits) and any(
-        isinstance(state.server.role, Leader) and lacks_committed(past, state.server)
-        for state in states
-    ):
+    if (is_elected(outcome) or commits) and _has_incomplete_leader(past):
         yield properties.LEADER_COMPLETENESS.name
     if commits and isinstance(new.role, Leader) and not _has_quorum(states, new):
         yield properties.COMMIT_QUORUM.name
