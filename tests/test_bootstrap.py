@@ -221,6 +221,12 @@ def test_a_failure_shows_the_important_lines_of_the_output(output: str, shown: l
     assert [line.strip() for line in lines] == shown
 
 
+def test_a_full_disk_is_not_blamed_on_a_setting() -> None:
+    message = failures.failure_message("No", OUTPUTS["disk is full"], "global.constraint='a.txt'")
+
+    assert "constraint" not in message
+
+
 def test_the_progress_of_pip_shows_downloads_with_sizes_and_counts_unpacked_packages(
     tmp_path: Path,
 ) -> None:

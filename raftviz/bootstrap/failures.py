@@ -77,7 +77,8 @@ def failure_message(what: str, output: str, settings: str = "") -> str:
     cause, advice = next(known, ("^E: ", ""))
     if "PySide6" in cause and is_too_old_for_qt():
         advice = _OLD_MACOS
-    advice = f"{advice} {_advice_on_settings(settings)}".strip() or "The lines above say why."
+    elif not advice or cause.startswith("No matching distribution"):
+        advice = f"{advice} {_advice_on_settings(settings)}".strip() or "The lines above say why."
     # pip prints some lines twice, because it starts another pip to build raftviz.
     lines = dict.fromkeys(line.strip()[:300] for line in output.splitlines() if line.strip())
     signs = re.compile(f"^Looking in indexes|^error: (?!subprocess-exited)|{cause}", re.IGNORECASE)
