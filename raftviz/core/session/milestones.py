@@ -345,7 +345,7 @@ def newly_committed(branch: Branch, number: int, old: Server, new: Server) -> tu
 def _of_commit(
     history: History, branch: Branch, number: int, old: Server, new: Server
 ) -> Milestone | None:
-    can_commit = type(new.role) is Leader or history.is_recording
+    can_commit = type(new.role) is Leader or history.trusts_followers
     if not (can_commit and (entries := newly_committed(branch, number, old, new))):
         return None
     request, entries, weight = _subject(history, branch, number, entries)

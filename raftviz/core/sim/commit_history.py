@@ -3,7 +3,7 @@
 A server loses its commit_index when it crashes, but its entries stay committed. So an entry is committed
 from the event in which a leader commits it. The commit_index of a server only says what this server knows.
 
-A recording may not contain the commits of the leader. Then an entry is committed as soon as any server
+A partial recording can lack the commits of the leader. Then an entry is committed as soon as any server
 knows this. If a bug makes a leader replace a committed entry, the leader can commit another entry with the
 same index. Then both entries are committed.
 """
@@ -81,8 +81,8 @@ class CommitHistory:
         """For a copy, the original and the number of its events. It finds the commands in these events."""
         self._highest = max((commits[-1].index for commits in self.logs), default=0)
         self._entries: dict[int, _CommittedEntries] = defaultdict(_CommittedEntries)
-        self.is_recorded = False
-        """Whether the events come from a recording, which can lack the commits of a leader."""
+        self.trusts_followers = False
+        """Whether the events come from a recording that can lack the commits of a leader."""
         for host in hosts:
             self.note(-1, host)
 
@@ -95,7 +95,7 @@ class CommitHistory:
         is_leader = was_leader or (event >= 0 and type(host.server.role) is Leader)
         # A follower learns from a leader which entries are committed. So the follower's commit_index
         # is only needed if a recording does not contain the commit of the leader.
-        if event >= 0 and not (is_leader or self.is_recorded):
+        if event >= 0 and not (is_leader or self.trusts_followers):
             return
         known = 0 if is_leader else self._highest
         if index > log.last_index and "log" not in host.unknown:
@@ -122,7 +122,7 @@ class CommitHistory:
         logs = Committed(self, count).logs
         copy = CommitHistory(logs=(commits[:known] for commits, known in logs))
         copy._earlier, copy._searched = (self, count), [known for _, known in logs]
-        copy.is_recorded = self.is_recorded
+        copy.trusts_followers = self.trusts_followers
         return copy
 
     def event_of_command(self, command: str) -> int | None:

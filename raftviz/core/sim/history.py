@@ -510,8 +510,10 @@ class History:
         """Whether some events can depend on rules that the user wrote."""
         self.continues_recording = False
         """Whether the start is a position of a recording, which the settings cannot describe."""
+        self.trusts_followers = recording is not None and not recording.has_all_commits(start)
+        """Whether the commit index of a follower proves a commit, because that of the leader can be missing."""
         commits = commits or CommitHistory(start.hosts.values())
-        commits.is_recorded = recording is not None and not recording.has_all_commits(start)
+        commits.trusts_followers = self.trusts_followers
         self.root = Branch(0, "main", None, 0, start.time_us, commits)
         self.branches = [self.root]
         self._latest: tuple[Branch, int, _Parts] | None = None

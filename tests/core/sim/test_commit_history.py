@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.world import World
@@ -138,6 +139,15 @@ def test_the_early_commit_of_a_follower_does_not_count_in_a_complete_recording()
     assert session.moment.state.hosts[2].server.commit_index == 2
     root = read_history(write_recording(session.history)).root
     assert root.committed(len(root)).last_index == session.moment.committed.last_index == 1
+
+
+def test_the_early_commit_of_a_follower_is_no_milestone_of_a_complete_recording() -> None:
+    run = played(EARLY_COMMIT).history
+    simulated, recorded = (
+        [milestone_at(history, history.root, number) for number in range(len(history.root))]
+        for history in (run, read_history(write_recording(run)))
+    )
+    assert recorded == simulated
 
 
 def test_a_complete_recording_can_still_lack_the_commit_index_of_the_leader() -> None:
