@@ -70,7 +70,7 @@ class LessonPanel(View):
         self._title = text_label(scale=1.3, bold=True)
         self.step_title = text_label(scale=1.75, bold=True)
         self._fault = text_label(tone="broken")
-        self.notice = text_label(tone="accent")
+        self.notice = text_label(tone="strong")
         for label in (self._title, self.step_title, self._fault, self.notice):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._segments = StepIndicator(lessons.steps.go)
