@@ -13,7 +13,7 @@ from functools import cache
 
 from raftviz.system.sqlite_connection import connect
 from raftviz.teaching.lookup.articles import GROUPS, Article
-from raftviz.teaching.lookup.wording import SYNONYMS, split_words, without_fillers
+from raftviz.teaching.lookup.wording import SYNONYMS, split_words, title_key, without_fillers
 
 _MOST_QUESTIONS, _MOST_OTHERS, _SHORTEST_PREFIX = 5, 3, 3
 
@@ -28,6 +28,7 @@ class ArticleIndex:
         self._rows: list[tuple[Article, bool]] = []
         """The article of each row, and whether the row has its whole text instead of a title."""
         self._named: defaultdict[str, list[Article]] = defaultdict(list)
+        self._titled: defaultdict[str, list[Article]] = defaultdict(list)
         self._spellings: dict[str, str] = {}
         """The words of names that users can type in one piece, such as “commitindex”."""
         self._tokens = cache(self._with_synonyms)
@@ -43,6 +44,7 @@ class ArticleIndex:
     def add(self, articles: Iterable[Article]) -> None:
         """Make articles searchable."""
         for article in articles:
+            self._titled[title_key(article.title)].append(article)
             for words in map(split_words, article.names):
                 self._named["".join(words)].append(article)
                 if article.kind == "Glossary":
@@ -75,6 +77,18 @@ class ArticleIndex:
         for kind in GROUPS if known else ():
             found += self._best(kind, (queries if kind == "Command" else known).values())
         return list(dict.fromkeys(found))
+
+    def titled(self, typed: str) -> list[Article]:
+        """Return the articles whose whole title was typed."""
+        return self._titled.get(title_key(typed), [])
+
+    def has_same_verb(self, typed: str, title: str) -> bool:
+        """Return whether a request and a title begin with the same word or with synonyms, apart from fillers."""
+        return not self._first_tokens(typed).isdisjoint(self._first_tokens(title))
+
+    def _first_tokens(self, text: str) -> set[str]:
+        words = without_fillers(split_words(text))
+        return {*self._tokens(words[0])} if words else set()
 
     def good_questions(self, typed: str) -> set[Article]:
         """Return the questions that have enough of all typed words. Other questions are only near."""

@@ -20,6 +20,15 @@ _FILLERS = (
 )
 _FILLER_WORDS = frozenset(_FILLERS.split())
 
+_INQUIRY = re.compile(
+    r"\b(if|when|whenever|whether|after|before|while|during|unless|because|assume|assuming|suppose|imagine"
+    r"|why|what|who|explain|describe|clarify|know|tell|understand|detect|notice|happens?)\b"
+)
+"""Words that describe a situation, or ask for an explanation."""
+
+_SHORTEST_SENTENCE, _LONGEST_REQUEST = 4, 8
+"""Numbers of words."""
+
 SYNONYMS = (
     "server node peer replica machine instance host; leader master primary; follower slave secondary; "
     "majority quorum; term epoch; request rpc message packet; response reply respond answer serve; "
@@ -95,6 +104,18 @@ def split_words(text: str) -> list[str]:
 def without_fillers(words: list[str]) -> list[str]:
     """Omit words such as “the”, unless no word would remain."""
     return [word for word in words if word not in _FILLER_WORDS] or words
+
+
+def title_key(title: str) -> str:
+    """Return a title without its case, its punctuation, and an addition such as “(optional)”."""
+    return " ".join(words_in(re.sub(r" \(\w+\)\s*$", "", title).casefold()))
+
+
+def needs_answer(typed: str) -> bool:
+    """Return whether a text is too long for a command, or asks about Raft, as in “after a crash, who leads?”."""
+    words = words_in(typed.lower())
+    is_inquiry = len(words) >= _SHORTEST_SENTENCE and _INQUIRY.search(" ".join(words))
+    return bool(is_inquiry) or len(words) > _LONGEST_REQUEST
 
 
 def asks_for_action(typed: str) -> bool:

@@ -1,0 +1,74 @@
+"""The first result of a search is what the user has named or asked for."""
+
+from collections.abc import Iterator
+from contextlib import closing
+
+import pytest
+
+from raftviz.teaching.lookup import articles
+from raftviz.teaching.lookup.articles import Article
+from raftviz.teaching.lookup.index import ArticleIndex
+from raftviz.ui.shell.command_search import find_commands
+from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.shell.palette.contents import command_article
+from raftviz.ui.shell.palette.ranking import ranked_results
+
+pytestmark = pytest.mark.long
+
+TITLED = {
+    "Snapshots": Article("Lesson", "a", "Snapshots", ""),
+    "leader election": Article("Lesson", "b", "Leader election", ""),
+    "why consensus": Article("Lesson", "c", "Why consensus?", ""),
+    "Crash": Article("Lesson", "d", "Crash", ""),
+    "Changing members": Article("Lesson", "e", "Changing members (optional)", ""),
+    "The leader loses a vote": Article(
+        "Scenario", "f", "The leader loses a vote", "", ("leader-crashes",)
+    ),
+}
+QUESTIONS = [
+    "Can we lose data if the leader crashes?",
+    "After the leader crashes, what happens?",
+    "Say the leader crashes, what would then happen to all of this",
+    "can you explain leader crashes",
+    "how do we handle leader crashes",
+    "how do you deal with leader crashes",
+    "can I lose writes on leader crashes",
+    "What happens when the leader crashes?",
+    "how do you know that the leader crashes",
+    "What happens when the leader crashes and how can I see it?",
+]
+
+
+@pytest.fixture(scope="module")
+def index() -> Iterator[ArticleIndex]:
+    with closing(ArticleIndex()) as texts:
+        texts.add([*articles.question_articles(), *articles.glossary_articles()])
+        texts.add([*map(command_article, COMMANDS), *TITLED.values()])
+        yield texts
+
+
+def results(typed: str, index: ArticleIndex) -> list[Article]:
+    matching = find_commands(typed, COMMANDS)
+    ranked = ranked_results(typed, matching, index, (), is_question_open=False)
+    return [article for group in ranked.groups.values() for article in group]
+
+
+@pytest.mark.parametrize("typed", TITLED)
+def test_an_exact_title_comes_first(index: ArticleIndex, typed: str) -> None:
+    assert results(typed, index)[0] == TITLED[typed]
+
+
+@pytest.mark.parametrize("typed", QUESTIONS)
+def test_a_question_gets_an_answer_first(index: ArticleIndex, typed: str) -> None:
+    assert results(typed, index)[0].kind == "Question"
+
+
+@pytest.mark.parametrize("typed", ["how do I crash the leader?", "kill the leader"])
+def test_a_short_request_gets_a_command_first(index: ArticleIndex, typed: str) -> None:
+    assert results(typed, index)[0].kind == "Command"
+
+
+def test_a_question_without_an_answer_leaves_no_command_for_enter() -> None:
+    with closing(ArticleIndex()) as commands:
+        commands.add(map(command_article, COMMANDS))
+        assert results("What happens if the leader crashes?", commands) == []
