@@ -12,7 +12,13 @@ import attrs
 
 from raftviz.core.explain.entry_words import quoted_command
 from raftviz.core.explain.harm import NO_HARM, Harm, Place
-from raftviz.core.explain.harm_text import contradiction, entry_words, promise, rival_words
+from raftviz.core.explain.harm_text import (
+    contradiction,
+    entry_words,
+    promise,
+    response_clause,
+    rival_words,
+)
 from raftviz.core.explain.member_changes import committed_changes
 from raftviz.core.explain.receipts import (
     Receipt,
@@ -21,6 +27,7 @@ from raftviz.core.explain.receipts import (
     receipt_words,
     receipts_at,
     tickets_for_one_seat,
+    with_torn_tickets,
 )
 from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
@@ -28,9 +35,12 @@ from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION
 from raftviz.core.properties.linearizability import key_of_command
 from raftviz.core.properties.losses import (
     entry_at,
+    first_with_ticket,
     holder_and_loser,
     lacks,
+    lost_bookings,
     lost_entries,
+    missing_requests,
     witness_and_actor,
 )
 from raftviz.core.properties.properties import Violation, harmful
@@ -57,7 +67,16 @@ _ABOUT_COMMITS = properties.COMMIT_QUORUM, properties.CORRECT_RESPONSES
 def harm_at(moment: Moment, violations: Sequence[Violation]) -> Harm:
     """Return what is red at a moment. ``violations`` are in the order of their events."""
     past = [violation for violation in harmful(violations) if violation.event < moment.count]
-    return _shown_violation(moment, past)[1] if past else NO_HARM
+    if not (past and (harm := _shown_violation(moment, past)[1])):
+        return NO_HARM
+    lost = lost_bookings(moment, past)
+    receipts = with_torn_tickets(harm.receipts, lost)
+    if not any(receipt.passenger and receipt.is_broken for receipt in receipts):
+        # A ticket stays torn while the picture shows a later violation.
+        booking = first_with_ticket(moment, lost)
+        if booking and (ticket := receipt_for(moment, booking)):
+            receipts += (ticket.broken,)
+    return attrs.evolve(harm, receipts=receipts, lost=lost)
 
 
 def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
@@ -144,9 +163,16 @@ class _Conflict:
         if self.actor is None or self.witness is None:
             return NO_HARM
         holder, leader = holder_and_loser(self.violation, self.witness, self.actor)
-        role = self.hosts[leader.id].server.role
-        verb = "leads without" if isinstance(role, Leader) else "led without"
-        return self._loss(holder, leader, verb)
+        host = self.hosts[leader.id]
+        is_unchanged = (
+            host.status is not CRASHED
+            and isinstance(host.server.role, Leader)
+            and host.server.current_term == leader.current_term
+            # A client can have repeated its request to this leader.
+            and missing_requests(host.server, self.violation.lost)
+            == missing_requests(leader, self.violation.lost)
+        )
+        return self._loss(holder, leader, "leads without" if is_unchanged else "led without")
 
     def lost_entry(self) -> Harm:
         """Mark a committed entry that a server has deleted or lost."""
@@ -159,20 +185,21 @@ class _Conflict:
         harm = self._two_entries("executed")
         if not harm or self.actor is None or self.witness is None:
             return NO_HARM
-        loss = self._loss(self.witness, self.actor, "lost")
+        holder, loser = holder_and_loser(self.violation, self.witness, self.actor)
+        loss = self._loss(holder, loser, "lost")
         key = self._differing_key(self.witness.id, self.actor.id)
         values = self.violation.servers if key else frozenset()
-        rival_receipts = self._receipts(filter(None, [entry_at(self.actor, self.index)]))
+        rival_receipts = self._receipts(filter(None, [entry_at(loser, self.index)]))
         # Two receipts contradict each other if both promise one thing, such as a seat.
         promised = {receipt.result for receipt in loss.receipts} - {"ok"}
-        twins = [receipt.contradicted for receipt in rival_receipts if receipt.result in promised]
+        twins = [receipt for receipt in rival_receipts if receipt.result in promised]
+        receipts = tuple(sorted([*loss.receipts, *twins], key=lambda receipt: receipt.number))
         sentence = harm.sentence
         if twins:
-            sentence = contradiction(twins[0], loss.receipts[0], self.moment.naming)
-        receipts = (*loss.receipts, *twins)
+            sentence = contradiction(receipts[1], receipts[0], self.moment.naming)
         if key and not receipts:  # Later entries can have sold the seat twice.
             tickets = (it for it in receipts_at(self.moment) if it.result == key)
-            receipts = tuple([ticket.broken for ticket in tickets_for_one_seat(tickets)])
+            receipts = tickets_for_one_seat(tickets)
         return attrs.evolve(
             loss,
             sentence=sentence,
@@ -318,7 +345,7 @@ class _Conflict:
                 receipts = self._receipts(writes[-1:])
                 key = self._written_key(writes[-1], holder)
                 return Harm(
-                    tuple([receipt.contradicted for receipt in receipts]),
+                    receipts,
                     self._one_copy(writes[-1], holder.id),
                     servers=frozenset({server.id}),
                     values=self._outdated_and_current(writes[-1], key),
@@ -347,7 +374,7 @@ class _Conflict:
         if earlier and wrong.passenger:
             values = self._sellers(earlier, wrong)
         return Harm(
-            (earlier.contradicted, wrong.broken) if earlier else (wrong.broken,),
+            (earlier.broken, wrong.broken) if earlier else (wrong.broken,),
             self._one_copy(write) if write else frozenset(),
             servers=violation.servers,
             values=values,
@@ -387,28 +414,42 @@ class _Conflict:
 
     def _loss(self, holder: Server, loser: Server, verb: str) -> Harm:
         """Mark a committed entry and its place in a log that lacks it. Prefer an entry with a receipt."""
-        if (entry := entry_at(holder, self.index)) is None:
+        named = (entry for entry in self.violation.lost if entry.index == self.index)
+        if (entry := next(named, None) or entry_at(holder, self.index)) is None:
             return NO_HARM
-        lost = lost_entries(holder, loser, self.index)
+        lost = lost_entries(self.violation, holder, loser)
         receipts = self._receipts(lost)
         if receipts:
             entry = next(other for other in lost if other.command == receipts[0].command)
+        elif lost and entry not in lost:
+            entry = lost[0]
         is_missing = lacks(self.hosts[loser.id].server, entry)
         places = frozenset({(loser.id, entry.index)} if is_missing else ())
         words = self._words(entry, entry_at(loser, entry.index))
+        sentence = self._lack(loser, verb, entry, receipts)
+        if not lost and lacks(loser, entry):
+            words = f"#{entry.index}"
+            sentence = say(
+                "{server} {verb} entry {index}, one of several entries with {entry}.",
+                server=self.mention(loser.id),
+                verb=verb,
+                index=entry.index,
+                entry=entry_words(entry),
+            )
         return Harm(
             receipts,
             self._one_copy(entry, holder.id) | self._filled(places),
             places - self._filled(places),
             notes=((loser.id, f"{verb} {words}"),),
-            sentence=self._lack(loser, verb, entry, receipts),
+            sentence=sentence,
         )
 
     def _lack(self, server: Server, verb: str, entry: Entry, receipts: Sequence[Receipt]) -> Phrase:
         """Say that a server lacks an entry, and which promise this breaks."""
         promised = say("it was already confirmed" if receipts else "it was <committed>")
         if receipts and receipts[0].passenger:
-            promised = promise(receipts[0], self.moment.naming)
+            is_earlier = receipts[0].number < self.violation.event
+            promised = (promise if is_earlier else response_clause)(receipts[0], self.moment.naming)
         return say(
             "{server} {verb} {entry}[, although {promised}].",
             server=self.mention(server.id),

@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.explain.receipts import Receipt
+from raftviz.raft.log import Command
 from raftviz.raft.sentences import NOTHING_SAID, Phrase
 
 Place = tuple[int, int]
@@ -20,6 +21,7 @@ class Harm:
     - ``values``: the servers whose values differ or are wrong. ``key`` names the value, if it is known.
     - ``notes``: for some servers, their part in a few words, such as “lacks x=1”.
     - ``sentence``: the harm in the words of the application, without the name of a property.
+    - ``lost``: all bookings whose tickets are torn, also by earlier violations.
     """
 
     receipts: tuple[Receipt, ...] = ()
@@ -30,6 +32,7 @@ class Harm:
     key: str = ""
     notes: tuple[tuple[int, str], ...] = ()
     sentence: Phrase = attrs.field(default=NOTHING_SAID, eq=False)
+    lost: tuple[Command, ...] = ()
 
     def __bool__(self) -> bool:
         return self != NO_HARM

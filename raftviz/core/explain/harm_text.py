@@ -12,7 +12,7 @@ from raftviz.system.text_rules import for_display
 
 def contradiction(wrong: Receipt, earlier: Receipt | None, naming: Naming) -> Phrase:
     """Say what a client has got, and which ``earlier`` response rules this out."""
-    got = _response(wrong, naming)
+    got = response_clause(wrong, naming)
     if earlier is None:
         fault = "was not the next free seat" if wrong.passenger else "is the wrong result"
         return say("{got}, which {fault}.", got=got, fault=fault)
@@ -26,7 +26,7 @@ def promise(receipt: Receipt, naming: Naming) -> Phrase:
         return say("{who} already had {seat}", who=_holder(receipt, naming), seat=seat)
     if receipt.result == "ok":
         return say("{what} was already confirmed", what=quoted_command(receipt.command.text))
-    return say("earlier {got}", got=_response(receipt, naming))
+    return say("earlier {got}", got=response_clause(receipt, naming))
 
 
 def rival_words(entry: Entry, rival: Entry) -> Phrase:
@@ -42,7 +42,7 @@ def entry_words(entry: Entry) -> Phrase:
     return say("a change of the members") if entry.configuration else entries_words([entry])
 
 
-def _response(receipt: Receipt, naming: Naming) -> Phrase:
+def response_clause(receipt: Receipt, naming: Naming) -> Phrase:
     """Return a clause such as “Ann read 1 seat sold”."""
     who, result = _holder(receipt, naming), for_display(receipt.result)
     verb, _, key = for_display(receipt.command.text).partition(" ")

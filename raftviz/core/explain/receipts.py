@@ -1,7 +1,6 @@
 """The receipts of the clients: what the cluster has promised them, and whether this still holds."""
 
-from bisect import bisect_left
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 import attrs
 
@@ -13,6 +12,7 @@ from raftviz.core.sim.clients.confirmations import (
     is_entry_lost,
     is_ticket,
     response_in,
+    response_to,
 )
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment
@@ -35,6 +35,7 @@ class Receipt:
     """The response that a client got in the event ``number``. A fast read has no ``entry``.
 
     The receipt ``is_broken`` if its entry is gone, or if a server has applied another one in its place.
+    Whether a ticket is torn also depends on the violations, so pass tickets through ``with_torn_tickets``.
     """
 
     number: int
@@ -71,10 +72,15 @@ class Receipt:
         """This receipt as a broken one."""
         return attrs.evolve(self, is_broken=True)
 
-    @property
-    def contradicted(self) -> "Receipt":
-        """This receipt, if another one is wrong. A ticket stays whole, because its booking is not lost."""
-        return attrs.evolve(self, is_broken=not self.passenger)
+
+def with_torn_tickets(
+    receipts: Iterable[Receipt], lost: Collection[Command]
+) -> tuple[Receipt, ...]:
+    """Return the receipts, with exactly those tickets torn whose bookings ``lost_bookings`` has returned."""
+    return tuple(
+        attrs.evolve(receipt, is_broken=receipt.command in lost) if receipt.passenger else receipt
+        for receipt in receipts
+    )
 
 
 def ticket_holder(command: str, result: str) -> str:
@@ -135,9 +141,9 @@ def last_served(moment: Moment, clients: Iterable[Address]) -> Address:
     return served
 
 
-def is_last_receipt_broken(moment: Moment, client: Address) -> bool:
-    """Return whether the entry of a client's latest receipt is lost."""
-    return next((receipt.is_broken for receipt in _receipts_of(moment, client)), False)
+def is_last_ticket_torn(moment: Moment, client: Address, lost: Collection[Command]) -> bool:
+    """Return whether a client's latest receipt is for one of the ``lost`` bookings."""
+    return next((receipt.command in lost for receipt in _receipts_of(moment, client)), False)
 
 
 def receipt_in(branch: Branch, number: int) -> Receipt | None:
@@ -154,17 +160,10 @@ def receipt_in(branch: Branch, number: int) -> Receipt | None:
 
 def receipt_for(moment: Moment, command: Command) -> Receipt | None:
     """Return the receipt that confirms a command, however old it is, or None."""
-
-    def has_ended(number: int) -> bool:
-        client = moment.history.part_at(moment.branch, command.client, number + 1)
-        return (
-            isinstance(client, Client) and client.serial - bool(client.operation) >= command.serial
-        )
-
-    number = bisect_left(range(moment.count), 1, key=has_ended)
-    receipt = receipt_in(moment.branch, number) if number < moment.count else None
-    is_confirmed = receipt and receipt.command == command and receipt.result != SESSION_EXPIRED
-    return receipt if is_confirmed else None
+    response = response_to(moment, command)
+    if response is None or response[1] == SESSION_EXPIRED:
+        return None
+    return receipt_in(moment.branch, response[0])
 
 
 def receipts_at(moment: Moment) -> list[Receipt]:
@@ -174,15 +173,13 @@ def receipts_at(moment: Moment) -> list[Receipt]:
 
 
 def rival_receipts(moment: Moment) -> tuple[Receipt, ...]:
-    """Return two receipts for different entries at one index, if any. Both are broken until one is lost."""
+    """Return two receipts for different entries at one index as broken ones, if there are any."""
     first_at: dict[int, Receipt] = {}
     for receipt in receipts_at(moment):
         if receipt.entry:
             first = first_at.setdefault(receipt.entry.index, receipt)
             if first.entry != receipt.entry:
-                if first.is_broken:
-                    return first, receipt.contradicted
-                return first.contradicted if receipt.is_broken else first.broken, receipt.broken
+                return first.broken, receipt.broken
     return ()
 
 

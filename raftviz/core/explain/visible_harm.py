@@ -12,9 +12,10 @@ import attrs
 
 from raftviz.core.explain.receipts import Receipt, receipt_in, receipts_at
 from raftviz.core.properties import properties
+from raftviz.core.properties.losses import first_with_ticket, lost_bookings
 from raftviz.core.properties.properties import Property, Violation
 from raftviz.core.sim.history import Moment
-from raftviz.raft.log import Entry
+from raftviz.raft.log import Command, Entry
 from raftviz.raft.state_machine import passenger_of
 
 _PRONOUNS = {
@@ -29,6 +30,7 @@ _BEHIND_A_LOSS = (
     properties.CORRECT_RESPONSES,
     properties.COMMITTED_ENTRIES_KEPT,
     properties.LINEARIZABILITY,
+    properties.DURABLE_COMMITS,
 )
 """The properties whose violation can cost a booking. The first violated one is named."""
 
@@ -53,15 +55,19 @@ class VisibleHarm:
 
 
 def visible_harm(moment: Moment, violations: Sequence[Violation]) -> VisibleHarm | None:
-    """Return the harm that a run has reached at a moment, or None.
+    """Return the harm that a run has reached at a moment, or None. Each torn ticket is a harm.
 
     Violations after a broken assumption, such as a wiped disk, do not count.
     """
-    first: dict[Property, Violation] = {}
-    for violation in violations:
-        if violation.event < moment.count and not violation.assumption:
-            first.setdefault(violation.property, violation)
-    return next(_harms(moment, first), None)
+    return next(_harms(moment, violations, counts_torn_tickets=True), None)
+
+
+def concluding_harm(moment: Moment, violations: Sequence[Violation]) -> VisibleHarm | None:
+    """Return the visible harm with which a story can end, or None.
+
+    After a ticket is torn, a story continues until the booking is gone or replaced, to show the consequence.
+    """
+    return next(_harms(moment, violations, counts_torn_tickets=False), None)
 
 
 def ticket_words(passenger: str) -> str:
@@ -78,12 +84,17 @@ def entry_name(entry: Entry) -> str:
     return passenger_of(entry.text) or f"“{entry.text}”"
 
 
-def _harms(moment: Moment, first: dict[Property, Violation]) -> Iterator[VisibleHarm]:
+def _harms(
+    moment: Moment, violations: Sequence[Violation], *, counts_torn_tickets: bool
+) -> Iterator[VisibleHarm]:
     """Yield the harms, beginning with those that a passenger notices."""
-    if cause := next((known for known in _BEHIND_A_LOSS if known in first), None):
-        yield from (
-            VisibleHarm(HarmKind.LOST_BOOKING, clause, cause) for clause in _lost_bookings(moment)
-        )
+    past = [found for found in violations if found.event < moment.count and not found.assumption]
+    first = {violation.property: violation for violation in reversed(past)}
+    cause = next((known for known in _BEHIND_A_LOSS if known in first), None)
+    lost = lost_bookings(moment, past) if cause else ()
+    if cause:
+        for clause in _replaced_bookings(moment, lost):
+            yield VisibleHarm(HarmKind.LOST_BOOKING, clause, cause)
     wrong = first.get(properties.LINEARIZABILITY)
     if twice := first.get(properties.EXACTLY_ONCE_EXECUTION, wrong):
         for clause in _double_bookings(moment):
@@ -94,6 +105,13 @@ def _harms(moment: Moment, first: dict[Property, Violation]) -> Iterator[Visible
         receipt = receipt_in(moment.branch, wrong.event)
         if receipt and _is_read(moment, receipt):
             yield VisibleHarm(HarmKind.STALE_READ, "a client reads an old value", wrong.property)
+    if cause and counts_torn_tickets and (booking := first_with_ticket(moment, lost)):
+        yield VisibleHarm(HarmKind.LOST_BOOKING, _loss_clause(passenger_of(booking.text)), cause)
+    yield from _disagreements(moment, first)
+
+
+def _disagreements(moment: Moment, first: dict[Property, Violation]) -> Iterator[VisibleHarm]:
+    """Yield the harms that only a comparison of the servers shows."""
     if rivals := first.get(properties.ELECTION_SAFETY):
         leaders = moment.naming.names(rivals.servers)
         yield VisibleHarm(HarmKind.TWO_LEADERS, f"{leaders} lead the same term", rivals.property)
@@ -102,13 +120,18 @@ def _harms(moment: Moment, first: dict[Property, Violation]) -> Iterator[Visible
         yield VisibleHarm(HarmKind.DIFFERENT_COMMANDS, clause, different.property)
 
 
-def _lost_bookings(moment: Moment) -> Iterator[str]:
+def _loss_clause(passenger: str) -> str:
+    return f"{passenger} loses {ticket_words(passenger)}"
+
+
+def _replaced_bookings(moment: Moment, lost: Sequence[Command]) -> Iterator[str]:
     """Yield a clause for each confirmed booking whose entry is gone, or whose seat another passenger got."""
     owners: dict[str, str] = {}
     for receipt in receipts_at(moment):
         passenger = passenger_of(receipt.command.text)
-        if passenger and receipt.is_broken:
-            yield f"{passenger} loses {ticket_words(passenger)}"
+        if receipt.is_broken and receipt.passenger:
+            if receipt.command in lost:
+                yield _loss_clause(passenger)
         elif receipt.is_broken and not _is_read(moment, receipt):
             yield f"the confirmed command “{receipt.command.text}” is lost"
         elif passenger and receipt.result.startswith("seat"):

@@ -80,13 +80,14 @@ def skipped_between(before: Server, after: Server) -> list[int]:
     replica, found = before.replica, []
     commands = [(entry.index, entry.command) for entry in entries if entry.command]
     for index, command in commands:
-        if _is_repeat(command, replica.sessions.get(command.session_key)):
+        if is_repeat(command, replica.sessions.get(command.session_key)):
             found.append(index)
         replica, _ = replica.execute(command)
     return found if found and replica.values == after.replica.values else []
 
 
-def _is_repeat(command: Command, session: tuple[int, str] | None) -> bool:
+def is_repeat(command: Command, session: tuple[int, str] | None) -> bool:
+    """Return whether a session shows that a command was already executed."""
     if session is None or not command.client or session_limit(command.text):
         return False
     return command.serial <= session[0]

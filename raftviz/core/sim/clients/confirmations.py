@@ -1,15 +1,19 @@
 """Find the entries whose results clients have received, and whether these entries are lost."""
 
+from bisect import bisect_left
 from collections.abc import Iterator
+from heapq import merge
+from typing import NamedTuple
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.repeats import skipped_between
+from raftviz.core.sim.repeats import is_repeat, skipped_between
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse
+from raftviz.raft.server import Server
 from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, passenger_of
 
 REFUSALS = (SESSION_EXPIRED, INVALID_COMMAND)
@@ -26,13 +30,36 @@ def is_ticket(command: str, result: str) -> bool:
     return bool(passenger_of(command) and result) and result not in REFUSALS
 
 
-def confirmations_at(moment: Moment) -> Iterator[tuple[Entry, str]]:
-    """Yield the latest entries whose results the clients have received, with these results."""
-    for client in moment.state.clients:
-        for number in client_events(moment, client):
-            response = response_in(moment.branch[number])
-            if response and (entry := confirmed_entry(moment.branch, number)):
-                yield entry, response[1]
+class ConfirmedEntry(NamedTuple):
+    """An entry whose result a client has received in the event ``number``."""
+
+    number: int
+    entry: Entry
+    command: Command
+    result: str
+
+
+def confirmations_at(moment: Moment) -> Iterator[ConfirmedEntry]:
+    """Yield the latest entries whose results the clients have received, newest first."""
+    events = [client_events(moment, client) for client in moment.state.clients]
+    for number in merge(*events, reverse=True):
+        response = response_in(moment.branch[number])
+        if response and (entry := confirmed_entry(moment.branch, number)):
+            yield ConfirmedEntry(number, entry, *response)
+
+
+def response_to(moment: Moment, command: Command) -> tuple[int, str] | None:
+    """Return the event in which a client got the result of a command, however long ago, and this result."""
+
+    def has_ended(number: int) -> bool:
+        client = moment.history.part_at(moment.branch, command.client, number + 1)
+        return (
+            isinstance(client, Client) and client.serial - bool(client.operation) >= command.serial
+        )
+
+    number = bisect_left(range(moment.count), 1, key=has_ended)
+    response = response_in(moment.branch[number]) if number < moment.count else None
+    return (number, response[1]) if response and response[0] == command else None
 
 
 def confirmed_entry(branch: Branch, number: int) -> Entry | None:
@@ -78,24 +105,31 @@ def entries_with(command: Command, host: Host) -> list[Entry]:
 
 def _entry_of(command: Command, before: object, responder: Host) -> Entry | None:
     """Return the entry that gave a response its result. A skipped repeat has the result of the first entry."""
-    entries = entries_with(command, responder)
-    if entries[1:] and isinstance(before, Host):
+    if isinstance(before, Host):
         old, new = before.server, responder.server
-        skipped = skipped_between(old, new)
-        for entry in entries:
-            if old.last_applied < entry.index <= new.last_applied and entry.index not in skipped:
+        is_known = is_repeat(command, old.replica.sessions.get(command.session_key))
+        skipped = skipped_between(old, new) if is_known else []
+        for entry in new.log.slice_with_compacted(old.last_applied + 1, new.last_applied):
+            if entry.command == command and entry.index not in skipped:
                 return entry
-    return entries[0] if entries else None
+    return next(iter(entries_with(command, responder)), None)
+
+
+def servers_without(moment: Moment, entry: Entry) -> list[Server]:
+    """Return the servers that lack a confirmed entry. A repeat of its request at the same index replaces it."""
+    index = entry.index
+    return [
+        server
+        for server in (host.server for host in moment.state.hosts.values())
+        if index > server.log.snapshot_index
+        and server.log.term_at(index) != entry.term
+        and all(own.command != entry.command for own in server.log.slice(index, index))
+    ]
 
 
 def is_entry_lost(moment: Moment, entry: Entry) -> bool:
-    """Return whether no server has an entry, or one has applied another. A deleted copy is no loss."""
-    servers = [host.server for host in moment.state.hosts.values()]
-    lacking = [
-        server
-        for server in servers
-        if entry.index > server.log.snapshot_index and server.log.term_at(entry.index) != entry.term
-    ]
-    return len(lacking) == len(servers) or any(
+    """Return whether no server has a confirmed entry, or one has applied another in its place."""
+    lacking = servers_without(moment, entry)
+    return len(lacking) == len(moment.state.hosts) or any(
         min(server.last_applied, server.log.last_index) >= entry.index for server in lacking
     )

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 import attrs
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.visible_harm import concluding_harm, visible_harm
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import actions_until, moves_until
@@ -43,11 +43,15 @@ class Level:
     def __init__(self, story: HarmStory) -> None:
         solution = _end_of(story.scenario)
         end = solution.moment
-        harm = visible_harm(end, solution.violations)
+        harm = concluding_harm(end, solution.violations)
         assert harm is not None
         self.goal = harm.kind.value
-        self.par = move_count(end)
         *played, _switch = moves_until(end)
+        # A story can continue after the move that tears a ticket.
+        ends = (move.end for move in reversed(played))
+        self.par = move_count(
+            next((at for at in ends if visible_harm(at, solution.violations)), end)
+        )
         self._allowed = (*_MOVES, *(type(move.act) for move in played))
         moves = [without_message_id(move.act) for move in reversed(played)]
         self._known = _way(TrialRun.of(_end_of(story.setup)), moves)

@@ -12,7 +12,7 @@ import attrs
 
 from raftviz.core.explain.bug_text import title_of
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.explain.visible_harm import VisibleHarm, ticket_words, visible_harm
+from raftviz.core.explain.visible_harm import VisibleHarm, concluding_harm, ticket_words
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import ELECTION_TIMEOUTS, send_write, unused_client
 from raftviz.core.properties.properties import NO_PANIC
@@ -183,7 +183,7 @@ class _Replay:
             runner.play()
             self.has_skipped |= bool(runner.notes)
             self.moments.append(self.now)
-            if harm := visible_harm(self.moments[-1], self._checker.violations):
+            if harm := concluding_harm(self.moments[-1], self._checker.violations):
                 self.harm = harm
                 break
 

@@ -5,7 +5,7 @@ from itertools import combinations
 
 import attrs
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.visible_harm import concluding_harm
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import act_to_text
@@ -54,7 +54,7 @@ class TrialRun(SideRun):
         self._earlier_violations = violations
         self.moves: Moves = ()
         self.world.finish_move()
-        self.harm = visible_harm(self.end, self._violations)
+        self.harm = concluding_harm(self.end, self._violations)
 
     @classmethod
     def of(cls, session: Session) -> "TrialRun":
@@ -109,7 +109,7 @@ class TrialRun(SideRun):
                 played = run._with_passenger(move)
                 play_move(run.world, played)
                 run.moves += (played,)
-                run.harm = visible_harm(run.end, run._violations)
+                run.harm = concluding_harm(run.end, run._violations)
         return run
 
     def _with_passenger(self, move: acts.Action) -> acts.Action:

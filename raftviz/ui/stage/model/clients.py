@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import (
-    is_last_receipt_broken,
+    is_last_ticket_torn,
     is_read_result,
     is_rejected,
     is_seat_count,
@@ -159,8 +159,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         # A receipt would tell what is committed. Before terms are introduced, it is only a fact.
         return state(is_idle=bool(holder))
     if response:
-        # Of the tickets in a harm, the harm says which are torn, as it does above the columns.
-        is_torn = bool(holder and harm and not own) and is_last_receipt_broken(moment, client.id)
+        is_torn = bool(holder and harm.lost) and is_last_ticket_torn(moment, client.id, harm.lost)
         return state(
             receipts=(_got(moment, client.id, *response),),
             verb=_verb(moment, *response),

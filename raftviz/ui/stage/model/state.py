@@ -18,8 +18,9 @@ from raftviz.core.explain.bug_text import badge_words
 from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.moves.election import ShownElection, shown_election
-from raftviz.core.explain.receipts import rival_receipts
+from raftviz.core.explain.receipts import rival_receipts, with_torn_tickets
 from raftviz.core.explain.setting_text import badges_at
+from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.details import Details
@@ -194,6 +195,16 @@ def has_busy_client(state: StageState) -> bool:
     )
 
 
+def _with_rivals(harm: Harm, moment: Moment) -> Harm:
+    """Add two receipts for one index to a harm, unless the harm is about other receipts."""
+    rivals = rival_receipts(moment)
+    numbers = {rival.number for rival in rivals}
+    if not rivals or any(receipt.number not in numbers for receipt in harm.receipts):
+        return harm
+    lost = harm.lost or lost_bookings(moment)
+    return attrs.evolve(harm, receipts=with_torn_tickets(rivals, lost), lost=lost)
+
+
 def stage_state(
     moment: Moment,
     violations: Sequence[Violation] = (),
@@ -214,9 +225,7 @@ def stage_state(
     # Before terms are introduced, tickets are facts, so a question keeps them as they were.
     keeps_tickets = secrecy.hides_terms and history.settings.options.machine == "seats"
     if keeps_tickets or (whole.network.is_whiteboard and not secrecy.shows_only_facts):
-        rivals = rival_receipts(moment)
-        if {receipt.number for receipt in harm.receipts} <= {rival.number for rival in rivals}:
-            harm = attrs.evolve(harm, receipts=rivals)
+        harm = _with_rivals(harm, moment)
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     if before and _keeps_setting(before, moment, network, harm):

@@ -7,6 +7,7 @@ import attrs
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
+from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import Rule
 from raftviz.core.session.session import Session
@@ -91,7 +92,7 @@ def _endings(
     if harm_in_raft:
         sentences.append(harm_in_raft)
     else:
-        sentences += [*_tickets(changed.moment, raft.moment), "No guarantee is violated."]
+        sentences += [*_tickets(changed, raft.moment), "No guarantee is violated."]
     text, tone = (harm, "broken") if harm else ("The moves reach the goal.", "strong")
     tone_in_raft = "broken" if harm_in_raft else "good"
     return (
@@ -121,12 +122,14 @@ def _harm(run: ContinuationSession) -> str:
     return f"{violation.property.title} is violated.{excuse}"
 
 
-def _tickets(changed: Moment, raft: Moment) -> Iterator[str]:
+def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
     """Yield a sentence for each passenger whose ticket has another fate in Raft's run."""
     holders = {receipt.passenger for receipt in receipts_at(raft)}
-    tickets = {receipt.passenger: receipt for receipt in receipts_at(changed) if receipt.passenger}
+    end = changed.moment
+    lost = lost_bookings(end, changed.checker.violations_at(end.branch, end.count))
+    tickets = {receipt.passenger: receipt for receipt in receipts_at(end) if receipt.passenger}
     for passenger, ticket in tickets.items():
         if passenger not in holders:
             yield f"No ticket was ever issued to {passenger}."
-        elif ticket.is_broken:
+        elif ticket.command in lost:
             yield f"{passenger} keeps {ticket_words(passenger)}."

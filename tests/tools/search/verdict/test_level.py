@@ -50,9 +50,14 @@ def test_a_level_counts_the_same_moves_as_the_slider(moves, count):
     assert move_count(moment) == len(move_ends(moment)) - 1 == count
 
 
-def test_only_the_last_move_solves_the_level():
-    before = LOST_TICKET.rpartition(";")[0]
-    assert (standing(before), standing(LOST_TICKET)) == (Standing.OPEN, Standing.SOLVED)
+def test_the_move_that_tears_a_ticket_solves_the_level():
+    moves = LOST_TICKET.split(";")
+    standings = [standing(";".join(moves[:count])) for count in (4, 5, 7)]
+    assert standings == [Standing.OPEN, Standing.SOLVED, Standing.SOLVED]
+
+
+def test_our_number_of_moves_ends_with_the_torn_ticket():
+    assert Level(unsafe().story).par == 5
 
 
 @pytest.mark.parametrize(
@@ -98,7 +103,7 @@ def test_the_hints_solve_each_level_of_the_catalogue_in_our_number_of_moves():
     for verdict in stored_stories():
         if verdict.safety is Safety.UNSAFE and not verdict.story.is_timed:
             level, session = played("", verdict)
-            for _ in verdict.story.moves:
+            for _ in range(level.par):
                 session.dispatch(result_of(level.hint(session)))
             standings[verdict.changes] = level.standing(session.moment, session.violations)
     assert standings

@@ -41,7 +41,7 @@ def test_a_level_begins_on_an_empty_whiteboard_with_its_goal(person, game):
         ("no_log_check",),
     )
     assert game.bar.goal.text() == "Make a passenger lose a ticket."
-    assert game.bar.text.text() == "We needed 7 moves. You have made 0."
+    assert game.bar.text.text() == "We needed 5 moves. You have made 0."
 
 
 def test_a_level_does_not_replace_an_unsaved_run_without_a_copy(person):
@@ -58,12 +58,12 @@ def test_a_hint_names_the_next_move(person, game):
 
 
 def test_harm_solves_the_level_and_gets_a_tick(person, game):
-    follow_hints(person, game, 6)
+    follow_hints(person, game, 4)
     assert not game.is_solved(["no_log_check"])
     game.bar.hint.setFocus()
     follow_hints(person, game, 1)
     assert game.bar.back.hasFocus()
-    assert game.bar.text.text().startswith("We needed 7 moves. You have made 7.")
+    assert game.bar.text.text().startswith("We needed 5 moves. You have made 5.")
     assert game.bar.goal.text() == "✓ You broke it: Ann loses her ticket."
     assert RuleGame(person.window.context).is_solved(["no_log_check"])
 
@@ -73,7 +73,7 @@ def test_the_page_ticks_the_chosen_rule_when_it_is_solved(person, game):
     (button,) = clause_of(person, "no_log_check").buttons
     assert not button.words.endswith("✓")
     person.window.context.show_panel("cluster")
-    follow_hints(person, game, 7)
+    follow_hints(person, game, 5)
     game.bar.back.click()
     assert button.words.endswith("✓")
 

@@ -10,7 +10,7 @@ import attrs
 from PySide6.QtGui import QFont, QFontMetricsF
 
 from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.receipts import receipts_at, with_torn_tickets
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us
 from raftviz.core.session.selection import PickedClient, PickedServer
@@ -180,7 +180,8 @@ def _named_entries(seen):
 def _harmed_clients(state):
     """Return the clients whose receipts contradict each other. Of passengers, only those with a torn ticket."""
     harm, waiting = state.harm, {client.id for client in state.clients if client.command}
-    latest = {receipt.command.client: receipt for receipt in receipts_at(state.moment) if harm}
+    receipts = with_torn_tickets(receipts_at(state.moment), harm.lost)
+    latest = {receipt.command.client: receipt for receipt in receipts if harm}
     decided = waiting | {receipt.command.client for receipt in harm.receipts}
     torn = [r for r in latest.values() if r.passenger and r.command.client not in decided]
     return {r.command.client for r in (*harm.receipts, *torn) if r.is_broken or not r.passenger}

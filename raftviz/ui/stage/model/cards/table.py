@@ -23,9 +23,10 @@ from raftviz.core.explain.member_changes import (
     committed_changes,
 )
 from raftviz.core.explain.moves.election import ShownElection, clock_election
-from raftviz.core.explain.receipts import Receipt, receipts_at
+from raftviz.core.explain.receipts import Receipt, receipts_at, with_torn_tickets
 from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog
@@ -323,7 +324,7 @@ def logs_table(
         has_chosen_machine=moment.history.settings.options.machine != "map",
         has_sessions=bool(title)
         and ("sessions" in details or any(row.body.skipped for row in rows)),
-        receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),
+        receipts=_receipts(state) if _shows_receipts(state) else (),
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
         bug_words=state.setting.bug_words,
@@ -332,6 +333,11 @@ def logs_table(
         hides_commits=question_hides_commits(state),
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     )
+
+
+def _receipts(state: StageState) -> tuple[Receipt, ...]:
+    lost = state.harm.lost or lost_bookings(state.moment)
+    return with_torn_tickets(receipts_at(state.moment), lost)
 
 
 def _shows_receipts(state: StageState) -> bool:
