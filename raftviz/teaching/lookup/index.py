@@ -78,6 +78,12 @@ class ArticleIndex:
             found += self._best(kind, (queries if kind == "Command" else known).values())
         return list(dict.fromkeys(found))
 
+    def with_all_words(self, kind: str, typed: str) -> set[Article]:
+        """Return the articles of a kind that have each typed word, in any form or as a synonym."""
+        words = without_fillers(split_words(typed))
+        query = " AND ".join(f"({self._any_synonym(word)})" for word in words)
+        return {self._rows[row][0] for row in self._ranked(kind, query)} if words else set()
+
     def titled(self, typed: str) -> list[Article]:
         """Return the articles whose whole title was typed."""
         return self._titled.get(title_key(typed), [])
@@ -124,7 +130,7 @@ class ArticleIndex:
 
     def _query(self, word: str, *, is_last: bool) -> str:
         """Return the query for a word. An unknown word can be mistyped, and the last one incomplete."""
-        query = " OR ".join(f'"{token}"' for token in self._tokens(word))
+        query = self._any_synonym(word)
         if len(word) < _SHORTEST_PREFIX or self._knows(query):
             return query
         vocabulary = re.findall(r"\w+", " ".join((SYNONYMS, *self._spellings.values())))
@@ -135,6 +141,9 @@ class ArticleIndex:
             names = (parts.split()[0] for parts in self._spellings.values())
             others += sorted({name for name in names if name.startswith(word)})
         return " OR ".join((query, *(f'"{other}"' for other in others)))
+
+    def _any_synonym(self, word: str) -> str:
+        return " OR ".join(f'"{token}"' for token in self._tokens(word))
 
     def _with_synonyms(self, word: str) -> tuple[str, ...]:
         """Return a word and a token for each of its groups. A word without synonyms is its own group."""

@@ -39,6 +39,7 @@ def found(typed: str) -> list[str]:
         ("reboot loses vote", "Rule: A restart loses the vote"),
         ("forgotten votes", "Rule: A restart loses the vote"),
         ("all nodes rebooted", "Story: All servers crash and restart"),
+        ("longest log winning", "Rule: The longest log wins"),
         ("6 nodes", "Cluster size: Six servers"),
         ("lease ne", "Rule: A lease never ends"),
         ("two candidates", "Story: Two candidates start at once"),

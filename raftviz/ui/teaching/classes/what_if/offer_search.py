@@ -1,17 +1,18 @@
 """Filters the choices of *What if…* by the words of their titles."""
 
-import re
+import sqlite3
 from collections import deque
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import closing
 from functools import cached_property
 
 import attrs
 
 from raftviz.system.text_rules import words_in
-from raftviz.teaching.lookup.wording import SYNONYMS, split_words, without_fillers
+from raftviz.teaching.lookup.articles import Article
+from raftviz.teaching.lookup.index import ArticleIndex
+from raftviz.teaching.lookup.wording import without_fillers
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
-
-_ENDING = re.compile(r"(?<=\w{3})(ing|ed|es|e|(?<!s)s)$")
 
 
 class OfferSearch:
@@ -29,8 +30,8 @@ class OfferSearch:
         offers = self._offers.values()
         if named := [offer for offer in offers if has_words(offer.title, typed)]:
             return named
-        wanted = [_synonyms(word) for word in without_fillers(split_words(typed))]
-        return [offer for offer in offers if all(stems & _stems(offer.title) for stems in wanted)]
+        similar = _similar_titles(self._offers, typed)
+        return [offer for offer in offers if offer.title in similar]
 
 
 def has_words(title: str, typed: str) -> bool:
@@ -39,14 +40,15 @@ def has_words(title: str, typed: str) -> bool:
     return all(any(word.startswith(start) for word in words) for start in wanted)
 
 
-def _stems(text: str) -> set[str]:
-    return {_ENDING.sub("", word) for word in split_words(text)}
-
-
-def _synonyms(word: str) -> set[str]:
-    """Return the stems of a word and of its synonyms."""
-    own = _stems(word)
-    return own.union(*(group for group in map(_stems, SYNONYMS.split(";")) if group & own))
+def _similar_titles(titles: Iterable[str], typed: str) -> set[str]:
+    """Return the titles that have the typed words in other forms, or their synonyms. This needs SQLite's FTS5."""
+    try:
+        index = ArticleIndex()
+    except sqlite3.OperationalError:
+        return set()
+    with closing(index):
+        index.add(Article("What if", title, title, "") for title in titles)
+        return {article.title for article in index.with_all_words("What if", typed)}
 
 
 def _flattened(offers: Sequence[WhatIfOffer]) -> Iterator[WhatIfOffer]:
