@@ -12,7 +12,6 @@ from raftviz.core.properties.check_context import log_holds
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
@@ -65,7 +64,7 @@ class _Proofs:
         self._keeps_data = (
             all(issubclass(kind, _ORDINARY_ACTIONS) for kind in kinds)
             and rules <= _COUNTING_RULES
-            and not hides_rules(world.moment)  # A proof would tell which rules are unchanged.
+            and not world.moment.hides_bug  # A proof would tell which rules are unchanged.
             and not world.network.is_overruled
         )
 

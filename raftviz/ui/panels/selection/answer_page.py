@@ -55,6 +55,8 @@ def _candidacy_links(group: list[Candidacy]) -> Iterator[tuple[str, str]]:
         name = f" S{candidacy.server}" if group[1:] else ""
         if candidacy.can_win:
             yield f"elect:{candidacy.server}", f"Show{name or ' me'}"
+        elif candidacy.is_uncertain:
+            yield f"server:{candidacy.server}", f"Who would vote for{name or ' it'}?"
         else:
             yield f"server:{candidacy.server}", f"Why not{name}?"
 
