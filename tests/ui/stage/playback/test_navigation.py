@@ -8,8 +8,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QProgressDialog, QPushButton
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.condition_parser import parse_condition
-from raftviz.core.session.event_search import applies, changes_role, commits
+from raftviz.core.session.event_search import ImportantEventSearch, applies, changes_role, commits
 from raftviz.core.session.going_on import QUIET
 from raftviz.core.session.history_cursor import SimultaneousEvents
 from raftviz.core.session.session import Session
@@ -19,8 +20,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.stage.playback.goto_dialogs import EXAMPLES, NO_CONDITION, GoTo, RunUntilDialog
-from raftviz.ui.stage.playback.navigation import STOPPED
+from raftviz.ui.stage.playback.navigation import STOPPED, _nothing_found
 from raftviz.ui.stage.playback.state_buttons import ORDER, instant_words
+from tests.core.recordings.recording_builder import read_history, write_recording
+from tests.core.sim.whiteboards import board
 from tests.ui.user import Person, SharedWindow, open_window
 
 LEFT = Qt.MouseButton.LeftButton
@@ -43,6 +46,12 @@ def open_dialog(
     dialog = person.window.findChild(kind)
     assert isinstance(dialog, GoTo | RunUntilDialog)
     return dialog
+
+
+def test_a_search_in_a_recording_does_not_speak_of_a_simulation() -> None:
+    history = read_history(write_recording(board("elect S1 with S2 S3").history))
+    recording = Session(history, Checker(history))
+    assert "recording" in _nothing_found(ImportantEventSearch(recording), "commit")
 
 
 class TestShortcutsForKindsOfEvents:
