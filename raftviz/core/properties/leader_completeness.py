@@ -25,11 +25,16 @@ def leader_completeness(context: CheckContext) -> Breach | None:
 
 
 def earlier_leaders_complete(context: CheckContext) -> Breach | None:
-    """Check the property ``leader_completeness`` when the commit term of entries is first set or falls."""
+    """Check the property ``leader_completeness`` when the commit term of entries is first set or falls.
+
+    If several leaders violate it, name the one that lacks the most entries.
+    """
+    worst = None
     for leader, event in _leaders_above(context, context.commits[0].value[0]):
-        if missing := [commit for commit in context.commits if _lacks(leader, commit)]:
-            return _breach(context, leader, missing, event)
-    return None
+        missing = [commit for commit in context.commits if _lacks(leader, commit)]
+        if len(missing) > (len(worst.lost) if worst else 0):
+            worst = _breach(context, leader, missing, event)
+    return worst
 
 
 def _missing_commits(facts: BranchFacts, leader: Server) -> Iterator[Fact]:

@@ -216,5 +216,6 @@ def _lost(
         frozenset({context.new.id, known.server}),
         known.event,
         index,
+        key=lost[-1].value[1].index,
         lost=tuple([commit.value[1] for commit in lost]),
     )

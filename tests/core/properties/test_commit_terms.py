@@ -97,6 +97,14 @@ def test_a_second_entry_that_is_committed_at_an_index_must_be_kept_too():
     assert it.first(COMMITTED_ENTRIES_KEPT).servers == {2, 3}
 
 
+def test_a_repeated_deletion_counts_if_it_loses_more_entries():
+    it = watched()
+    it.forge(1, current_term=1, log=Log.of_terms(1, 1), commit_index=2)
+    for log in (Log.of_terms(1), Log(), Log.of_terms(1, 1), Log()):
+        it.forge(2, current_term=1, log=log)
+    assert [len(violation.lost) for violation in it.checker.violations if violation.lost] == [1, 2]
+
+
 def searched_commit():
     """Return a step of the exhaustive search in which a commit index covers entry 1 in term 1."""
     log = Log.of_terms(1)
