@@ -17,7 +17,7 @@ from tempfile import mkdtemp
 import pytest
 
 from raftviz.resources import DATA_VARIABLE
-from raftviz.teaching.lessons.catalog import LessonFile, all_lessons
+from raftviz.teaching.lessons.library.catalog import LessonFile, all_lessons
 
 SAMPLES = Path(__file__).parent / "files" / "sample-course"
 

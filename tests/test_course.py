@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.teaching.classes.plan_check import check_lesson_or_plan
-from raftviz.teaching.lessons.catalog import all_lessons, names_of, shipped_folder
+from raftviz.teaching.lessons.library.catalog import all_lessons, names_of, shipped_folder
 from raftviz.teaching.lessons.parsing.parser import _DIRECTIVES
 from tests.course import SAMPLES
 

@@ -7,9 +7,9 @@ from random import Random
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.submission import Submission, submission_bytes
-from raftviz.teaching.lessons.blocks import Solution
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.model.blocks import Solution
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 ASSIGNMENT = b"""---

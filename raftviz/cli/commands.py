@@ -39,7 +39,7 @@ from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.word_lists import listed
-from raftviz.teaching.lessons.source import GeneratedLesson
+from raftviz.teaching.lessons.library.source import GeneratedLesson
 from raftviz.version import version
 
 

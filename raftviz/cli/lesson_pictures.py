@@ -9,7 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.source import LessonSource, LessonText
+from raftviz.teaching.lessons.library.source import LessonSource, LessonText
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, image_of, still_window

@@ -25,22 +25,22 @@ from raftviz.system.terminal_command import terminal_command
 from raftviz.teaching.classes.plan_check import picture_warnings
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.homework.assignment_check import check_with_homework, homework_warnings
-from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.authoring.checker import SEEDS
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault, PointerWarning
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.authoring.templates import example_lesson
-from raftviz.teaching.lessons.final_test.numbers import NEW_TESTS
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.class_report import class_report, report_text
-from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.source import (
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import (
     LessonNotFoundError,
     LessonSource,
     LessonText,
     final_test_source,
 )
+from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.progress.class_report import class_report, report_text
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 
 _SAMPLE_TESTS = NEW_TESTS[:2]

@@ -20,14 +20,14 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
-from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.sharing.shared_run import (
     SharedRun,
     ShareError,
     shared_session,
     sides_of,
 )
-from raftviz.teaching.lessons.source import LessonNotFoundError
 from raftviz.ui.base.layout_names import LAYOUTS, PRESENTER
 from raftviz.ui.base.theme.theme import LIGHT, THEMES
 

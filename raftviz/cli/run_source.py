@@ -34,13 +34,17 @@ from raftviz.teaching.classes.example_tests import with_example_test
 from raftviz.teaching.classes.moments import picture_of
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.classes.slides import SharedSlides, preparing
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import (
+    GeneratedLesson,
+    LessonNotFoundError,
+    LessonSource,
+)
 from raftviz.teaching.lessons.parsing.pictures import picture_files
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session

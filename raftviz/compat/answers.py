@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any
 
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 
 

@@ -7,8 +7,9 @@ from functools import cache, lru_cache
 from pathlib import Path
 
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons import weekly_bug
-from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary, name_of
+from raftviz.teaching.lessons.model import weekly_bug
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 
 ARCHIVED = ("first", "second", "third", "fourth", "fifth")
 """The editions that stored files name, the oldest first."""

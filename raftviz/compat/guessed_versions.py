@@ -14,10 +14,10 @@ from raftviz.teaching.homework.item_versions import (
     is_same_text,
 )
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.editions import edition_of
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
-from raftviz.teaching.lessons.progress.evidence import Evidence
 
 _MAX_TYPOS = 100
 _WORD = re.compile(r"\w+")

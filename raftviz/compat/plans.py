@@ -9,7 +9,8 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, linked_lesson
-from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.outline import lesson_summary
 
 _EDITION = re.compile(r" ?edition ([2-5])$")
 _OF_NUMBERED_STOPS = 2

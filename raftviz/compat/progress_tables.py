@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from raftviz.compat.archived_lessons import ARCHIVED, archived_ids
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.model.ids import LessonIds
 
 if TYPE_CHECKING:
     import sqlite3

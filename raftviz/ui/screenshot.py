@@ -13,9 +13,9 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_document
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.catalog import find_lesson, read_with_pictures
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_with_pictures
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonNotFoundError
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.session.controller import SessionController

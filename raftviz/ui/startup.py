@@ -180,8 +180,8 @@ def show_lesson(name: str) -> int:
     """
     from raftviz.core.session.session import Session
     from raftviz.files.startup_document import FIRST_CLUSTER
-    from raftviz.teaching.lessons.catalog import find_lesson
-    from raftviz.teaching.lessons.source import LessonNotFoundError
+    from raftviz.teaching.lessons.library.catalog import find_lesson
+    from raftviz.teaching.lessons.library.source import LessonNotFoundError
 
     step = ""
     if "#" in name and not name.lower().endswith(".md"):

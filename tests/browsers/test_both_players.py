@@ -19,9 +19,9 @@ from raftviz.ui.teaching.decisions.cards import VerdictCard
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.decide_card import DecidedCard
-from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
+from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
 from tests.browsers.sample_lessons import NUMBER

@@ -4,8 +4,8 @@ import attrs
 import pytest
 from selenium.webdriver import Keys
 
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures

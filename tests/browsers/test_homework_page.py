@@ -13,7 +13,7 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
-from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.model.pointing import targets_of
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.cli.command_line import run
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD

@@ -7,7 +7,7 @@ import pytest
 from raftviz.compat.rounds.drawing import round_of_test
 from raftviz.compat.rounds.exams import source_of_edition
 from raftviz.teaching.exams.exam import Exam, ExamChoices, draw_exam
-from raftviz.teaching.lessons.rounds import round_step
+from raftviz.teaching.lessons.exercises.rounds import round_step
 from raftviz.teaching.rounds.recipes import RECIPES
 from tests.teaching.rounds.campaign import check_round, round_on_clock
 

@@ -25,13 +25,13 @@ from raftviz.teaching.exams.question_part import ExamPart
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.carried_places import find_place
 from raftviz.teaching.lessons.progress.resuming import resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.teaching.classes.vote_stories import following_answer
 
 

@@ -28,9 +28,9 @@ from raftviz.teaching.classes.story_backup import StoryBackup
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
-from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.source import LessonText
 from tests.files import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

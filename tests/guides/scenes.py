@@ -27,7 +27,7 @@ from raftviz.extras.check.window.target import CheckTarget
 from raftviz.raft.cluster import Options
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font

@@ -35,7 +35,7 @@ def loaded(tmp_path_factory: pytest.TempPathFactory) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    "module", ["numpy", "raftviz.raft.variants", "raftviz.ui.teaching.lessons.controller"]
+    "module", ["numpy", "raftviz.raft.variants", "raftviz.ui.teaching.lessons.control.controller"]
 )
 def test_the_first_click_does_not_wait_for_a_large_module(loaded: list[str], module: str) -> None:
     assert module not in loaded

@@ -13,8 +13,8 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.scenario_files import UnreadableError, shipped_scenarios
-from raftviz.teaching.lessons.catalog import find_lesson
-from raftviz.teaching.lessons.source import read_bytes
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import read_bytes
 from raftviz.ui import screenshot as still
 from raftviz.ui import startup as app
 from raftviz.ui.base.preferences import Preferences, saved_settings

@@ -6,10 +6,10 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.classes.class_vote import WrongVote, wrong_vote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.parsing.markdown import without_markup
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 RIGHT = "This answer is right."

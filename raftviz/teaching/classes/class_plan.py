@@ -33,10 +33,11 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.stop_choices import STOPS
+from raftviz.teaching.lessons.markup.escapes import escaped, escaped_line, one_line, unescaped
+from raftviz.teaching.lessons.markup.markdown import LINKS, references
+from raftviz.teaching.lessons.model.ids import id_from
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
-from raftviz.teaching.lessons.parsing.escapes import escaped, escaped_line, one_line, unescaped
-from raftviz.teaching.lessons.parsing.markdown import LINKS, references
-from raftviz.teaching.lessons.parsing.outline import FrontMatter, id_from
+from raftviz.teaching.lessons.parsing.outline import FrontMatter
 
 ENDING = ".plan.md"
 MAX_SIZE = 16_000_000

@@ -4,9 +4,9 @@ import attrs
 
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.step_progress import Poll
 
 NOT_PLAYABLE = "No server can follow this answer, so you see what really happens."

@@ -16,12 +16,12 @@ from raftviz.compat.plans import text_of_stops, texts_of_current_stops
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.teaching.classes.class_plan import FILE, Slide, lesson_directive
 from raftviz.teaching.classes.stop_choices import read_choices
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.final_test.numbers import is_frozen_test, number_of_test
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonSource, final_test_source
+from raftviz.teaching.lessons.markup.markdown import is_safe_picture
+from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, number_of_test
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.markdown import is_safe_picture
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonSource, final_test_source
 
 
 def file_directives(name: str, text: str, pictures: Mapping[str, bytes]) -> tuple[Directive, ...]:

@@ -5,7 +5,7 @@ import attrs
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.embedded_files import file_directives
 from raftviz.teaching.lessons.final_test.links import is_test_link, read_link
-from raftviz.teaching.lessons.source import final_test_source
+from raftviz.teaching.lessons.library.source import final_test_source
 
 
 def with_example_test(slide: Slide) -> Slide:

@@ -18,9 +18,10 @@ from raftviz.teaching.classes.embedded_files import (
 from raftviz.teaching.classes.lesson_stops import preparing_best_edition
 from raftviz.teaching.classes.needed_files import picture_paths
 from raftviz.teaching.classes.stop_choices import read_choices
-from raftviz.teaching.lessons import catalog, weekly_bug
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
+from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 
 def lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]:

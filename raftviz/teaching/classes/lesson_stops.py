@@ -21,8 +21,9 @@ from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, S
 from raftviz.teaching.classes.slider_stops import slider_lesson, with_slider_stops
 from raftviz.teaching.classes.stop_choices import read_choices, unknown_stops
 from raftviz.teaching.classes.stop_names import PAUSE, named_stops
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonSource, LessonText, errors_of
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import (
@@ -32,7 +33,6 @@ from raftviz.teaching.lessons.running.solution_walk import (
     walk_step,
 )
 from raftviz.teaching.lessons.running.step_progress import shared_events
-from raftviz.teaching.lessons.source import LessonSource, LessonText, errors_of
 
 
 def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:

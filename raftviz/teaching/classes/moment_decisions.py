@@ -17,7 +17,7 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.system.plurals import ordinal
-from raftviz.teaching.lessons.questions import DecisionQuestion, message_words
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, message_words
 from raftviz.teaching.lessons.running.arrival import Arrival, chosen_arrival, fits, why_not_chosen
 from raftviz.teaching.lessons.running.correct_answer import MAX_EVENTS
 from raftviz.teaching.lessons.sharing.shared_run import QUESTION_US, Prediction, ShareError

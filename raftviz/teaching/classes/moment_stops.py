@@ -20,8 +20,8 @@ from raftviz.teaching.classes.stop_choices import (
 )
 from raftviz.teaching.classes.story_spoilers import can_depend_on_majority
 from raftviz.teaching.classes.story_steps import STEP_NAME, step_sentence
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import ViewDirective
+from raftviz.teaching.lessons.model.blocks import ViewDirective
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -47,12 +47,12 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
     if prediction is not None:
         if choices.only_bookmarks and not prediction.question.is_simulated:
             prediction = attrs.evolve(prediction, known=prediction.asked)
-        step = model.LessonStep("", 0, (prediction.question,), "")
+        step = LessonStep("", 0, (prediction.question,), "")
         settings, has_cluster = (
             session.history.settings,
             any(directive.name != "predict" for directive in slide.directives),
         )
-        lesson = model.Lesson(
+        lesson = Lesson(
             "",
             slide.title,
             "",

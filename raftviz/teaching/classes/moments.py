@@ -32,13 +32,13 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import QUESTIONS
 from raftviz.teaching.classes.moment_decisions import predicted_decision
 from raftviz.teaching.classes.story_steps import STEP_NAME
+from raftviz.teaching.lessons.markup.escapes import escaped
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.escapes import escaped
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.sharing.shared_run import (
     QUESTION_US,
     Prediction,

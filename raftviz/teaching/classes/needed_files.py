@@ -17,11 +17,11 @@ from raftviz.system.text_file import decode_text
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide
 from raftviz.teaching.classes.moments import own_scenario
 from raftviz.teaching.classes.slide_pictures import picture_files
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.parsing.markdown import is_safe_picture, references
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, read_bytes
+from raftviz.teaching.lessons.markup.markdown import is_safe_picture, references
 from raftviz.teaching.lessons.parsing.outline import name_of
 from raftviz.teaching.lessons.parsing.pictures import file_in
-from raftviz.teaching.lessons.source import LessonNotFoundError, read_bytes
 
 
 @attrs.frozen

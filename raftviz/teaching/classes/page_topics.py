@@ -8,8 +8,8 @@ from enum import Flag, auto
 
 from raftviz.core.sim.decisions import decision as d
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
-from raftviz.teaching.lessons.parsing.markdown import without_markup
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 
 
 class PageTopic(Flag):

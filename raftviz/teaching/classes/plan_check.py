@@ -10,16 +10,17 @@ from raftviz.teaching.classes.moments import reading_moment
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slide_pictures import SlidePicture
 from raftviz.teaching.classes.slider_stops import sliders_of
-from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.link_checks import check_links
 from raftviz.teaching.lessons.authoring.slider_checks import check_sliders
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonSource, UnreadableLessonError
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
-from raftviz.teaching.lessons.source import LessonSource, UnreadableLessonError
 
 
 def check_lesson_or_plan(source: LessonSource, names: set[str], runs: int = 0) -> list[LessonFault]:
-    """Like ``catalog.check_file``, but also for a plan. Its links may lead to the lessons in its folder, too."""
+    """Like ``check_file``, but also for a plan. Its links may lead to the lessons in its folder, too."""
     try:
         if isinstance(source, Path) and catalog.is_plan(source) and source.is_file():
             beside = map(catalog.read_listed_file, catalog.lessons_in(source.parent))
@@ -30,7 +31,7 @@ def check_lesson_or_plan(source: LessonSource, names: set[str], runs: int = 0) -
         return [LessonFault(0, error.problem)]
     except OSError as error:
         return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
-    return catalog.check_file(source, names, runs)
+    return check_file(source, names, runs)
 
 
 def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> list[LessonFault]:

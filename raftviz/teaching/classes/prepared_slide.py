@@ -18,15 +18,15 @@ from raftviz.teaching.classes.moments import SPEEDS, ShownMoment
 from raftviz.teaching.classes.retold_step import retold_step
 from raftviz.teaching.classes.stop_choices import StopChoices
 from raftviz.teaching.classes.story_steps import STEP_NAME
-from raftviz.teaching.lessons.mentions import mentions_in, quoted_words
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.markdown import as_markdown
-from raftviz.teaching.lessons.pointing import without_answers
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
+from raftviz.teaching.lessons.markup.markdown import as_markdown
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.mentions import mentions_in, quoted_words
+from raftviz.teaching.lessons.model.pointing import without_answers
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, shared_step, sides_of
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 _FIGURE_SPEED = Fraction(1, 5)
 """A figure shows no messages, so the class need not wait for them."""

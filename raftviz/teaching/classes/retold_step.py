@@ -5,10 +5,10 @@ from collections.abc import Iterable
 
 import attrs
 
-from raftviz.teaching.lessons.blocks import Block, PlayedAction, Prose
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.parsing.markdown import as_markdown
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.markdown import as_markdown
+from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, Prose
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 

@@ -25,7 +25,7 @@ import attrs
 from raftviz.files.document_kind import SLIDE_ENDINGS, slide_ending
 from raftviz.teaching.classes.class_plan import MAX_SLIDES, Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
-from raftviz.teaching.lessons.parsing.markdown import is_safe_picture
+from raftviz.teaching.lessons.markup.markdown import is_safe_picture
 from raftviz.teaching.lessons.parsing.pictures import PictureError, checked_picture, file_in
 
 if TYPE_CHECKING:

@@ -13,12 +13,19 @@ import attrs
 
 from raftviz.system.wide_text import SENTENCE_END, width_in_letters
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
-from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
-from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.markdown import markdown, text_of
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.blocks import (
+    Block,
+    Bugfix,
+    PlayedAction,
+    Prose,
+    RunComparison,
+    Task,
+)
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
 
 CAPTION_SCALE = 1.35
 """How much larger the title and the sentence are than without slides."""

@@ -7,10 +7,10 @@ import attrs
 
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import Stop
+from raftviz.teaching.lessons.library.source import GeneratedLesson
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
 from raftviz.teaching.lessons.running.slider_goals import solution_of
-from raftviz.teaching.lessons.source import GeneratedLesson
 
 
 def sliders_of(slide: Slide) -> Directive | None:

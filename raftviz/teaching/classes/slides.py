@@ -21,11 +21,11 @@ from raftviz.teaching.classes.moments import reading_moment
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.teaching.classes.slider_stops import sliders_of
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.parsing.markdown import as_markdown
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.lessons.markup.markdown import as_markdown
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun
-from raftviz.teaching.lessons.source import LessonNotFoundError
 
 
 class SharedSlides:
@@ -103,7 +103,7 @@ def stop_faults(slide: Slide, folder: Path) -> Iterator[LessonFault]:
             yield LessonFault(slide.stops.line, str(error))
 
 
-def lesson_slide(lesson: model.Lesson, step: model.LessonStep | None = None) -> Slide:
+def lesson_slide(lesson: Lesson, step: LessonStep | None = None) -> Slide:
     """Return a slide that shows a lesson, or only one of its steps."""
     if step is None:
         return Slide(lesson.minutes, lesson.title, lesson=lesson.name)

@@ -16,8 +16,8 @@ import attrs
 from raftviz.compat.plans import without_edition
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.markup.escapes import escaped, one_line, unescaped
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.escapes import escaped, one_line, unescaped
 
 STOPS = "stops"
 _BOOKMARKS, _CURRENT, _REMOVE = "bookmarks", "current", "remove"

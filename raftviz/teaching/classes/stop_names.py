@@ -15,8 +15,8 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import name as server_name
 from raftviz.teaching.classes.prepared_slide import Stop
 from raftviz.teaching.classes.stop_choices import stop_name
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 _EVENTS = {

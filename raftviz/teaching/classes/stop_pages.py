@@ -19,20 +19,20 @@ from raftviz.teaching.classes import page_topics
 from raftviz.teaching.classes.page_topics import PageTopic
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.blocks import Block, LessonAction, PlayedAction, Prose, Task
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
-from raftviz.teaching.lessons.pointing import (
+from raftviz.teaching.lessons.markup.markdown import markdown, without_markup
+from raftviz.teaching.lessons.model.blocks import Block, LessonAction, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.paper_text import on_paper, slide_question
+from raftviz.teaching.lessons.model.pointing import (
     NONE,
     EntryTarget,
     MessageTarget,
     lettered_choices,
     targets_of,
 )
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.running.answers import answer_words
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.step_progress import StepProgress
-from raftviz.teaching.lessons.sharing.paper_text import on_paper, slide_question
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.slider_texts import result_text
 from raftviz.tools.experiments.sweep import StudyResult, run_study

@@ -14,7 +14,7 @@ from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.moment_stops import ADDED_STOPS
 from raftviz.teaching.classes.prepared_slide import SlideError, Stop
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 
 OVERLAP = "two questions would be open at once; remove one, or ask after the step with its answer"
 

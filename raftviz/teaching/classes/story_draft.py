@@ -42,9 +42,9 @@ from raftviz.teaching.classes.story_steps import (
     step_sentence,
     story_start,
 )
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
-from raftviz.teaching.lessons.source import LessonNotFoundError
 
 PROPOSED_STEPS = 12
 """How many steps of a recording or a comparison a slide gets.

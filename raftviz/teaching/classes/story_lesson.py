@@ -24,14 +24,14 @@ from raftviz.teaching.classes.story_steps import slide_moment, step_sentence
 from raftviz.teaching.lessons.authoring.checker import MOST_WORDS, check_lesson
 from raftviz.teaching.lessons.authoring.lesson_warnings import RECOMMENDED_WORDS
 from raftviz.teaching.lessons.authoring.templates import free_path, start_settings
+from raftviz.teaching.lessons.markup.escapes import escaped_line, one_line
+from raftviz.teaching.lessons.markup.markdown import as_paragraph, words_in
+from raftviz.teaching.lessons.model.ids import id_from
+from raftviz.teaching.lessons.model.pointing import PointQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
-from raftviz.teaching.lessons.parsing.escapes import escaped_line, one_line
-from raftviz.teaching.lessons.parsing.markdown import as_paragraph, words_in
-from raftviz.teaching.lessons.parsing.outline import id_from
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
-from raftviz.teaching.lessons.pointing import PointQuestion
-from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk

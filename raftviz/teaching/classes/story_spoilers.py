@@ -12,7 +12,7 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.classes.story_steps import slide_moment, step_sentence
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 
 _COPIES = {Kind.FIRST_COPY, Kind.COPY, Kind.MAJORITY}
 

@@ -20,34 +20,34 @@ from raftviz.teaching.classes.embedded_files import homework_lesson
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.homework.quiz_pool import QuizPool, pool_of
-from raftviz.teaching.lessons import weekly_bug
-from raftviz.teaching.lessons.blocks import MeasurementTask, SliderTask
-from raftviz.teaching.lessons.editions import (
-    EXPLANATION,
-    OWN_LESSON,
-    WorkKeys,
-    edition_of,
-    work_keys,
-)
 from raftviz.teaching.lessons.final_test.links import is_test_link
-from raftviz.teaching.lessons.final_test.numbers import (
-    ids_of_test,
-    is_frozen_test,
-    name_of_test,
-    number_of_test,
-    selection_of,
-)
-from raftviz.teaching.lessons.hidden_variants import draw_number
-from raftviz.teaching.lessons.model import Lesson, LessonStep
-from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids
-from raftviz.teaching.lessons.source import (
+from raftviz.teaching.lessons.library.source import (
     GeneratedLesson,
     LessonNotFoundError,
     LessonSource,
     LessonText,
     errors_of,
 )
+from raftviz.teaching.lessons.model import weekly_bug
+from raftviz.teaching.lessons.model.blocks import MeasurementTask, SliderTask
+from raftviz.teaching.lessons.model.evidence import is_task_id, step_ids
+from raftviz.teaching.lessons.model.final_test_numbers import (
+    ids_of_test,
+    is_frozen_test,
+    name_of_test,
+    number_of_test,
+    selection_of,
+)
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.parsing.editions import (
+    EXPLANATION,
+    OWN_LESSON,
+    WorkKeys,
+    edition_of,
+    work_keys,
+)
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.running.hidden_variants import draw_number
 from raftviz.teaching.write_raft.exercises import EXERCISES
 
 FORMER_VERSION = "# former version: "

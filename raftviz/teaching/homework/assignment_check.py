@@ -12,12 +12,12 @@ from raftviz.teaching.classes.plan_check import check_lesson_or_plan
 from raftviz.teaching.classes.slides import stop_faults
 from raftviz.teaching.homework.assignment import AssignmentItem, read_assignment
 from raftviz.teaching.homework.own_question import question_lesson, question_of
-from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.final_test.links import is_test_link
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonSource, LessonText
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonSource, LessonText
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
 
 
 def check_with_homework(

@@ -5,7 +5,7 @@ from enum import StrEnum
 import attrs
 
 from raftviz.teaching.homework.roster import Roster
-from raftviz.teaching.lessons.progress.evidence import Forfeit
+from raftviz.teaching.lessons.model.evidence import Forfeit
 
 
 @attrs.frozen

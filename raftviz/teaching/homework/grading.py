@@ -40,7 +40,7 @@ from raftviz.teaching.homework.submission import (
     read_submission,
 )
 from raftviz.teaching.homework.submission_files import find_files, problem
-from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED
 from raftviz.teaching.write_raft.rule_search import RuleResult
 

@@ -17,12 +17,12 @@ from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.scoring import codes_of, score, score_item, with_checked_code
 from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
 from raftviz.teaching.homework.work_matching import version_of
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.evidence_replay import replay
-from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
 
 _SAME_MISTAKE, _SAME_CODE, _SAME_MOMENT = 0.25, 0.25, 0.1
 """Rough estimates of the probability that another student has the same detail by chance."""

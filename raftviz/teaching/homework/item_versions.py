@@ -16,7 +16,7 @@ from typing import Annotated, NamedTuple
 import attrs
 import msgspec
 
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove
 
 UNKNOWN_FRAME = "unknown"
 """The frame of an item whose text is not known."""

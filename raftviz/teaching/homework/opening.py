@@ -9,10 +9,10 @@ from contextlib import suppress
 
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.work_matching import carry_over
-from raftviz.teaching.lessons.editions import OWN_LESSON
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.lessons.parsing.editions import OWN_LESSON
 from raftviz.teaching.lessons.progress.assigned_work import AssignedWork
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.source import LessonNotFoundError
 
 
 def open_assignment(

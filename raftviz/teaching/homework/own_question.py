@@ -21,12 +21,12 @@ from raftviz.teaching.classes.moments import (
 )
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.authoring.templates import start_of
+from raftviz.teaching.lessons.markup.escapes import escaped, one_line, unescaped
+from raftviz.teaching.lessons.model.ids import id_from
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
-from raftviz.teaching.lessons.parsing.escapes import escaped, one_line, unescaped
-from raftviz.teaching.lessons.parsing.outline import id_from
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
-from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 

@@ -14,11 +14,11 @@ from raftviz.teaching.classes.lesson_copies import lesson_files, with_lesson, wi
 from raftviz.teaching.classes.moments import SETTINGS, moment_directive, own_scenario
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework import quiz_pool
-from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.final_test.generator import final_test, prepare_questions
 from raftviz.teaching.lessons.final_test.links import is_test_link, link_of, read_link
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.source import LessonNotFoundError
 
 
 def packed(

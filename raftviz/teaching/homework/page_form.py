@@ -17,15 +17,15 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.submission import FORMAT, SUFFIX, VERSION
 from raftviz.teaching.homework.work_matching import version_of
-from raftviz.teaching.lessons.editions import edition_of, evenly_spaced
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import LessonMove
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.editions import edition_of, evenly_spaced
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.running.step_progress import Answer
-from raftviz.teaching.lessons.source import LessonText
 
 
 @attrs.frozen

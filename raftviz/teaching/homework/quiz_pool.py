@@ -14,14 +14,18 @@ import attrs
 
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
-from raftviz.teaching.lessons.final_test.numbers import (
+from raftviz.teaching.lessons.library.source import (
+    GeneratedLesson,
+    LessonNotFoundError,
+    final_test_source,
+)
+from raftviz.teaching.lessons.model.final_test_numbers import (
     MAX_NUMBER,
     PERSONAL_TEST,
     is_frozen_test,
     name_of_test,
 )
 from raftviz.teaching.lessons.parsing.parser import MAX_SIZE
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError, final_test_source
 
 POOL_SIZE = 50
 """How many tests a new pool gets. Two students then have the same test with a probability of 2%."""

@@ -13,13 +13,13 @@ from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.homework.work_matching import FormerWork, former_work, item_as_given
-from raftviz.teaching.lessons.answers import answer_words, belief_text
-from raftviz.teaching.lessons.parsing.escapes import unescaped
+from raftviz.teaching.lessons.markup.escapes import unescaped
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.evidence import Evidence, Forfeit, task_id
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 
 _CACHED_ITEMS = 32
 

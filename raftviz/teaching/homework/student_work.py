@@ -12,11 +12,11 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
 from raftviz.teaching.homework.work_matching import FormerWork, former_work, item_as_given
-from raftviz.teaching.lessons.answers import answer_words, correct_words
-from raftviz.teaching.lessons.blocks import Task
-from raftviz.teaching.lessons.progress.evidence import Evidence, task_id
+from raftviz.teaching.lessons.model.blocks import Task
+from raftviz.teaching.lessons.model.evidence import Evidence, task_id
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.answers import answer_words, correct_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 

@@ -13,7 +13,7 @@ import attrs
 import msgspec
 
 from raftviz.system.text_rules import id_fault, name_fault, words_in
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.lessons.progress.evidence_json import (
     evidence_from_json,
     evidence_to_json,

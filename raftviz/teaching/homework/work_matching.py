@@ -20,13 +20,13 @@ from raftviz.teaching.homework.item_versions import (
     read_version,
 )
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.editions import edition_of, evenly_spaced, work_keys
-from raftviz.teaching.lessons.pointing import PointQuestion
-from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id, step_ids
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.lessons.model.evidence import Evidence, is_task_id, step_ids
+from raftviz.teaching.lessons.model.pointing import PointQuestion
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.editions import edition_of, evenly_spaced, work_keys
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, FirstTry
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.questions import Question
-from raftviz.teaching.lessons.source import LessonNotFoundError
 
 UNKNOWN_VERSION = (
     "may be unchanged, but the assignment was edited, and files of an earlier release do not say what "

@@ -15,9 +15,9 @@ from raftviz.core.reference.variant_pages import description_parts, safety_verdi
 from raftviz.files.scenario_files import read_scenario, read_text, shipped_scenarios
 from raftviz.raft.variants import VARIANTS, Variant
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.markdown import markdown, text_of, without_markup
+from raftviz.teaching.lessons.markup.markdown import markdown, text_of, without_markup
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS
 
 GROUPS = {

@@ -21,7 +21,7 @@ from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.home.controller import HomeController
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 LESSON_KEYS = (
     "Tab leads to the servers and their buttons. Reaching a server selects it, as a click does. "
@@ -55,7 +55,7 @@ class Announcer(QObject):
         self.settling.timeout.connect(self._announce_news)
         self.lasting = QTimer(self, singleShot=True, interval=_LASTING_MS)
         self.lasting.timeout.connect(self._note_change)
-        self._follow(context.session)
+        self._follow(context.controller)
         self._home.cluster_connected.connect(self._follow)
         for signal in (
             self._home.opening,
@@ -69,7 +69,7 @@ class Announcer(QObject):
         ):
             signal.connect(self._note_change)
         self._lessons.changed.connect(self._wait_again)
-        context.session.said.connect(self._note_message)
+        context.controller.said.connect(self._note_message)
 
     def _follow(self, controller: SessionController) -> None:
         controller.acted.connect(self._note_action)
@@ -86,7 +86,7 @@ class Announcer(QObject):
             self.settling.start()
 
     def _note_action(self) -> None:
-        self._has_acted, session = True, self._window.context.session.session
+        self._has_acted, session = True, self._window.context.controller.session
         if announcements.is_reader_active() and self._lessons.active.view.is_focused:
             self._action = history_since(session, session.count - 1)
         self._note_change()
@@ -132,7 +132,7 @@ class Announcer(QObject):
             news.insert(0, self._action)
         if result == window.statusBar().currentMessage():
             return news
-        result = self._new_result(window.context.session, result)
+        result = self._new_result(window.context.controller, result)
         return [result, *news] if is_same_place else [*news, result]
 
     def _new_texts(self, place: Hashable, texts: list[str]) -> list[str]:

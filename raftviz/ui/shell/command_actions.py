@@ -76,7 +76,7 @@ class CommandActions:
 
     def update(self) -> None:
         """Update the texts and check marks of all menu entries, and enable or disable them."""
-        is_deciding = bool(self._context.session.session.spoilers.secrecy.viewpoint)
+        is_deciding = bool(self._context.controller.session.spoilers.secrecy.viewpoint)
         for command in _CONDITIONAL:
             action = self._context.actions[command.id]
             obstacle = self._obstacle(command, is_deciding=is_deciding)
@@ -94,10 +94,10 @@ class CommandActions:
 
     def _obstacle(self, command: WindowCommand, *, is_deciding: bool) -> str:
         """Return a sentence that says why a command cannot run now, or an empty text."""
-        session = self._context.session.session
+        session = self._context.controller.session
         obstacle = session.obstacle(*command.acts) if command.acts else ""
         # The offer knows its action. For example, *Time out* is a move on the whiteboard.
-        if obstacle and (offer := self._context.session.offer(command.id)):
+        if obstacle and (offer := self._context.controller.offer(command.id)):
             obstacle = offer.obstacle
         if obstacle and (show := self._context.get(ClassPlans).show) and show.detours.story:
             obstacle = ""  # The action happens in a copy of the story's position.
@@ -108,7 +108,7 @@ class CommandActions:
             return obstacle_text(obstacle)
         if command.can(self._context):
             return ""
-        offer = self._context.session.offer(command.id)
+        offer = self._context.controller.offer(command.id)
         return obstacle_text(offer.obstacle) if offer and offer.obstacle else command.hint
 
     def run(self, command: str) -> None:

@@ -26,7 +26,7 @@ from raftviz.ui.teaching.decisions import commands as decisions
 from raftviz.ui.teaching.exams import commands as exams
 from raftviz.ui.teaching.home import commands as home
 from raftviz.ui.teaching.homework import commands as homework
-from raftviz.ui.teaching.lessons import commands as lessons
+from raftviz.ui.teaching.lessons.menus import commands as lessons
 from raftviz.ui.teaching.lessons.writing import commands as writing
 from raftviz.ui.teaching.share import commands as share
 from raftviz.ui.teaching.write_raft import commands as lab

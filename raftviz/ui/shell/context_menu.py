@@ -34,7 +34,11 @@ _OF_CLUSTER = ("why", "type-request", "partition", "partition-one-way", "load", 
 
 def context_actions(context: AppContext, picked: object) -> Iterator[QAction]:
     """Select a thing, and yield the entries of its context menu."""
-    controller, actions, branches = context.session, context.actions, context.get(BranchController)
+    controller, actions, branches = (
+        context.controller,
+        context.actions,
+        context.get(BranchController),
+    )
     if not isinstance(picked, selection.Picked):
         offers = possible(offers_for(controller.acting_moment, None))
         yield from (actions[offer.id] for offer in offers)
@@ -66,9 +70,9 @@ def context_actions(context: AppContext, picked: object) -> Iterator[QAction]:
 
 
 def _command_of(context: AppContext, offer: Offer) -> QAction | None:
-    return context.actions.get(offer.id) if context.session.offer(offer.id) is offer else None
+    return context.actions.get(offer.id) if context.controller.offer(offer.id) is offer else None
 
 
 def show_all_actions(context: AppContext, at: QPoint) -> None:
     """Open the context menu of the selected thing."""
-    context.get(BranchController).pop_up(context_actions(context, context.session.selected), at)
+    context.get(BranchController).pop_up(context_actions(context, context.controller.selected), at)

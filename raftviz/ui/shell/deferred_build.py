@@ -20,7 +20,7 @@ MODULES = tuple(
         "stage.timeline.widget",
         "stage.ring.commands",
         "panels.compare.controller",
-        "teaching.lessons.controller",
+        "teaching.lessons.control.controller",
         "teaching.classes.plans",
         "teaching.homework.controller",
         "teaching.home.controller",

@@ -1,13 +1,13 @@
 """Decides whether a search result or a verdict could answer something that the student works on."""
 
 from raftviz.core.reference.catalogue import place_of
-from raftviz.teaching.lessons.hidden_variants import explained_variants
+from raftviz.teaching.lessons.running.hidden_variants import explained_variants
 from raftviz.teaching.lessons.running.open_questions import open_questions
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.panels.rules.choice import changes_in
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 def _is_challenge_open(context: AppContext) -> bool:
@@ -20,7 +20,7 @@ def _is_challenge_open(context: AppContext) -> bool:
 
 def is_question_open(context: AppContext) -> bool:
     """Return whether the student works on something that the text of a result could answer."""
-    lessons, session = context.get(LessonController), context.session.session
+    lessons, session = context.get(LessonController), context.controller.session
     run = lessons.run
     if lessons.hides_solutions or _is_challenge_open(context):
         return True
@@ -38,7 +38,7 @@ def is_question_open(context: AppContext) -> bool:
 
 def why_verdict_waits(context: AppContext, changes: tuple[str, ...]) -> str:
     """Return why the page *Rules* must not show the verdict on these changes now, or an empty text."""
-    moment = context.session.session.moment
+    moment = context.controller.session.moment
     if moment.hides_bug or moment.history.is_bug_hunt:
         return "Find the hidden bug first. A verdict could reveal it."
     if _is_challenge_open(context):

@@ -19,7 +19,7 @@ from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.presenter.talk_keys import TalkKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
@@ -56,20 +56,20 @@ class Layouts(QObject):
         """What decides about the stage and the sizes, apart from the situation."""
         self._answer: Session | None = None
         self._arrangement.answer_shown.connect(self._show_answer)
-        context.session.state_changed.connect(self._follow_answer)
+        context.controller.state_changed.connect(self._follow_answer)
         self._arrangement.changed.connect(self._show_places)
         for signal in (
             self._lessons.changed,
             self._lessons.active.opened,
             self._lessons.audience.slide_text_changed,
             self._plans.changed,
-            context.session.comparing.changed,
+            context.controller.comparing.changed,
         ):
             signal.connect(self.follow)
         for signal in (self._lessons.changed, self._lessons.tasks.changed):
             # The panel must first show the task, whose height limits the card below it.
             signal.connect(self.fit, Qt.ConnectionType.QueuedConnection)
-        context.session.session_changed.connect(self._uncover_run)
+        context.controller.session_changed.connect(self._uncover_run)
         self._lessons.active.closed.connect(self._leave_lesson)
         self._lessons.active.view.step_left.connect(self._leave_step)
         self._plans.slide_shown.connect(self._show_slide)
@@ -99,17 +99,17 @@ class Layouts(QObject):
             self.presenter.toggle()
         if name == PRESENTER:
             return
-        self._window.context.session.comparing.stop()
+        self._window.context.controller.comparing.stop()
         self._wants_tools = name == EXPLORE and self._lessons.run is not None
         self.follow()
         (self._arrangement.open if name == LESSON else self._arrangement.close)("lessons")
 
     def toggle_tools(self) -> None:
         """Switch between the lesson view and all tools. The displayed time stays."""
-        self._window.context.session.comparing.stop()
+        self._window.context.controller.comparing.stop()
         self._wants_tools = self.is_focused
         self.follow()
-        from raftviz.ui.teaching.lessons.panel import LessonPanel
+        from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 
         self._window.context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
 
@@ -164,7 +164,7 @@ class Layouts(QObject):
         self.follow()
 
     def _follow_answer(self) -> None:
-        if self._answer not in (None, self._window.context.session.session):
+        if self._answer not in (None, self._window.context.controller.session):
             self._show_answer(None)
 
     @property
@@ -213,7 +213,7 @@ class Layouts(QObject):
 
     @property
     def _is_comparing(self) -> bool:
-        return self._window.context.session.comparing.beside is not None
+        return self._window.context.controller.comparing.beside is not None
 
     @property
     def _has_stage(self) -> bool:

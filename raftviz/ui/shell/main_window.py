@@ -119,8 +119,8 @@ class MainWindow(WindowParts):
         from raftviz.ui.teaching.classes.plans import ClassPlans
         from raftviz.ui.teaching.home.controller import HomeController
         from raftviz.ui.teaching.homework.controller import HomeworkController
-        from raftviz.ui.teaching.lessons.controller import LessonController
-        from raftviz.ui.teaching.lessons.students import Students
+        from raftviz.ui.teaching.lessons.control.controller import LessonController
+        from raftviz.ui.teaching.lessons.menus.students import Students
         from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
         from raftviz.ui.teaching.write_raft.controller import LabController
         from raftviz.ui.tools.live.controller import LiveController

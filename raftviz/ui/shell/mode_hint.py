@@ -9,7 +9,7 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 HOW_TO_COMPARE = "Press = to compare both branches."
 

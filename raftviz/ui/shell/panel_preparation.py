@@ -14,8 +14,8 @@ _PAUSE_MS = 50
 _LESSON_MODULES = (
     "raftviz.teaching.lessons.parsing.parser",
     "raftviz.teaching.lessons.running.runner",
-    "raftviz.teaching.lessons.catalog",
-    "raftviz.ui.teaching.lessons.panel",
+    "raftviz.teaching.lessons.library.catalog",
+    "raftviz.ui.teaching.lessons.column.panel",
     "raftviz.ui.teaching.home.lesson_sheets",
 )
 """The modules that opening a lesson imports."""
@@ -57,7 +57,7 @@ def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
             yield "waiting"
         import_module(module)
         yield module
-    from raftviz.teaching.lessons.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
+    from raftviz.teaching.lessons.library.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
         lessons_in,
         read_listed_file,
         shipped_folder,

@@ -18,7 +18,7 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.tools.futures.commands import open_futures
 
 
@@ -39,13 +39,13 @@ class PanelRow:
     def create_view(self, context: AppContext) -> View:
         """Create the widget of the panel, and connect the signals that all panels have."""
         assert self.create is not None
-        view, session = self.create(context), context.session
-        view.event_wanted.connect(session.seek_event)
-        view.seek_wanted.connect(session.seek)
-        view.picked.connect(session.select)
+        view, controller = self.create(context), context.controller
+        view.event_wanted.connect(controller.seek_event)
+        view.seek_wanted.connect(controller.seek)
+        view.picked.connect(controller.select)
         view.rule_wanted.connect(lambda rule: context.show_in_panel(PanelId.RULES, rule))
         view.word_wanted.connect(lambda word: context.show_in_panel(PanelId.GLOSSARY, word))
-        view.said.connect(session.show_status)
+        view.said.connect(controller.show_status)
         return view
 
 
@@ -124,13 +124,15 @@ def _clients(_: AppContext) -> View:
 def _plots(context: AppContext) -> View:
     from raftviz.ui.panels.plots.panel import PlotsView
 
-    view, session = PlotsView(), context.session
-    view.file_saved.connect(session.show_saved_file)
-    view.show_selected(session.selected_server or 0)
-    session.selection_changed.connect(lambda: view.show_selected(session.selected_server or 0))
+    view, controller = PlotsView(), context.controller
+    view.file_saved.connect(controller.show_saved_file)
+    view.show_selected(controller.selected_server or 0)
+    controller.selection_changed.connect(
+        lambda: view.show_selected(controller.selected_server or 0)
+    )
     # During playback, plots are redrawn only from time to time. Redraw them when playback pauses.
     panel = context.panels[PanelId.PLOTS]
-    session.playback_changed.connect(lambda: panel.show_time(session.session))
+    controller.playback_changed.connect(lambda: panel.show_time(controller.session))
     return view
 
 
@@ -154,14 +156,14 @@ def _try_a_setting(context: AppContext) -> View:
 def _futures(context: AppContext) -> View:
     from raftviz.ui.tools.futures.panel import FuturesView
 
-    view = FuturesView(context.session)
+    view = FuturesView(context.controller)
     view.measured.connect(context.get(LessonController).steps.accept_futures)
     view.possible.linkActivated.connect(lambda _: context.actions["answers"].trigger())
     return view
 
 
 def _lesson(context: AppContext) -> View:
-    from raftviz.ui.teaching.lessons.panel import LessonPanel
+    from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 
     return LessonPanel(context)
 

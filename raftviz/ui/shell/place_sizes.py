@@ -12,7 +12,7 @@ from raftviz.ui.base.widgets.card import GAP
 from raftviz.ui.shell.places import Splitter
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _COLUMN, _WIDE_COLUMN = (300, 0.236, 400), (340, 0.3, 560)
 """The width of the side column at normal text size: with the selection on top, and otherwise.

@@ -14,7 +14,7 @@ class SelectionOpener:
 
     def __init__(self, window: WindowParts) -> None:
         self._window = window
-        self._controller = controller = window.context.session
+        self._controller = controller = window.context.controller
         controller.selection_changed.connect(self._follow_selection)
         controller.acted.connect(self._uncover_lesson)
 

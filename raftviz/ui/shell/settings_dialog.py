@@ -19,8 +19,8 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.presenter.mode import PresenterMode
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.students import Students, visible_name
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.menus.students import Students, visible_name
 
 Choice = TypeVar("Choice")
 
@@ -144,7 +144,7 @@ class SettingsDialog(ScrollingDialog):
 
     def _choose_speed(self, speed: Fraction | None) -> None:
         self._preferences.speed = speed
-        self._context.session.set_speed(speed)
+        self._context.controller.set_speed(speed)
 
     def _reset(self) -> None:
         preferences = self._preferences
@@ -153,9 +153,9 @@ class SettingsDialog(ScrollingDialog):
         if presenter.showing:
             presenter.toggle()
         self._looks.apply_style()
-        self._context.session.set_speed(preferences.speed)
+        self._context.controller.set_speed(preferences.speed)
         self._lessons.choose_folder(preferences.lesson_folder)
         self._context.get(Students).choose(preferences.student)
         self._context.get(Layouts).reset()
-        self._context.session.show_status("All settings were reset to their defaults.")
+        self._context.controller.show_status("All settings were reset to their defaults.")
         self.update_values()

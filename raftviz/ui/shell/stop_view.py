@@ -30,7 +30,7 @@ class StopView(Overlay):
         super().__init__(window.stage)
         self._spotlight = spotlight
         self.setAccessibleName("Figure")
-        self._window, self._controller = window, window.context.session
+        self._window, self._controller = window, window.context.controller
         plans = window.context.get(ClassPlans)
         assert plans.show is not None
         self._show, self._point_at = plans.show, point_at

@@ -4,7 +4,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_history import SlideHistory
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:
@@ -16,7 +16,7 @@ def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:
 
 def _undo(context: AppContext) -> None:
     moves = context.get(LessonController).moves
-    (_slides(context) or (moves if moves.undoes_next else context.session)).undo()
+    (_slides(context) or (moves if moves.undoes_next else context.controller)).undo()
 
 
 @requires("There is nothing to undo.")
@@ -24,19 +24,23 @@ def _can_undo(context: AppContext) -> bool:
     if _slides(context):
         return True
     moves = context.get(LessonController).moves
-    return moves.can_undo if moves.undoes_next else context.session.undo_stack.canUndo()
+    return moves.can_undo if moves.undoes_next else context.controller.undo_stack.canUndo()
 
 
 def _undo_text(context: AppContext) -> str:
     slides = _slides(context)
     if not slides and context.get(LessonController).moves.undoes_next:
         return "Undo move"
-    return f"Undo {slides.undo_text if slides else context.session.undo_stack.undoText()}".strip()
+    return (
+        f"Undo {slides.undo_text if slides else context.controller.undo_stack.undoText()}".strip()
+    )
 
 
 def _redo_text(context: AppContext) -> str:
     slides = _slides(context, redo=True)
-    return f"Redo {slides.redo_text if slides else context.session.undo_stack.redoText()}".strip()
+    return (
+        f"Redo {slides.redo_text if slides else context.controller.undo_stack.redoText()}".strip()
+    )
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
@@ -48,8 +52,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),
         "Repeat the change that you undid last.",
-        lambda c: (_slides(c, redo=True) or c.session).redo(), requires(
-        "There is nothing to redo.")(lambda c: bool(_slides(c, redo=True) or c.session.undo_stack.canRedo())),
+        lambda c: (_slides(c, redo=True) or c.controller).redo(), requires(
+        "There is nothing to redo.")(lambda c: bool(_slides(c, redo=True) or c.controller.undo_stack.canRedo())),
         says=_redo_text,
     ),
 )  # fmt: skip

@@ -23,23 +23,23 @@ from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.help.opening import show_guides
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.version import version
 
 
 def _exists(server: int) -> Can:
     return requires(f"The cluster has no server S{server}.")(
-        lambda context: server in context.session.session.moment.servers
+        lambda context: server in context.controller.session.moment.servers
     )
 
 
 def _select(server: int) -> Run:
-    return lambda context: context.session.select(PickedServer(server))
+    return lambda context: context.controller.select(PickedServer(server))
 
 
 def _leave_mode(context: AppContext) -> None:
     if not context.modes.leave():
-        context.session.select(None)
+        context.controller.select(None)
 
 
 def _what_esc_does(context: AppContext) -> str:
@@ -82,7 +82,7 @@ def _is_theme(theme: str) -> Can:
 
 def _logs(context: AppContext) -> LogsView:
     """Return the logs on the stage. In a comparison, return those of the selected branch."""
-    view, beside = context.get(CompareController).view, context.session.comparing.beside
+    view, beside = context.get(CompareController).view, context.controller.comparing.beside
     return view.panes[beside.focus].logs if view and beside else context.get(Stage).logs
 
 

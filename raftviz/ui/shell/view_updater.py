@@ -22,7 +22,7 @@ class ViewUpdater(QObject):
         super().__init__(window)
         self._window = window
         self._mode_hint = mode_hint
-        self._controller = controller = window.context.session
+        self._controller = controller = window.context.controller
         self._compare = window.context.get(CompareController)
         self._point: StagePoint | None = None
         self._hides_names = False

@@ -159,7 +159,7 @@ class WindowParts(QtWidgets.QMainWindow):
             view.set_theme(theme)
         for panel in self.panels.values():
             panel.set_theme(theme)
-        self.play_bar.set_theme(theme, playing=context.session.session.playback.playing)
+        self.play_bar.set_theme(theme, playing=context.controller.session.playback.playing)
 
     def scale_words(self, scale: float) -> None:
         """Multiply the normal size of all text by ``scale``."""

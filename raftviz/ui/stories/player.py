@@ -37,9 +37,9 @@ class StoryPlayer(QObject):
         self, context: AppContext, parent: QObject, way_back: str = "Return to your cluster"
     ) -> None:
         super().__init__(parent)
-        self._controller, self._modes = context.session, context.modes
+        self._controller, self._modes = context.controller, context.modes
         self._stage, self._way_back = context.get(Stage), way_back
-        self._background = BackgroundSteps(self, context.session.clock, slice_s=_SLICE_S)
+        self._background = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
         self._search: Generator[None, None, None] | None = None
         self._waiting: Session | None = None
         """The session that the user sees while waiting for the story."""

@@ -25,7 +25,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.catalog import all_lessons
+from raftviz.teaching.lessons.library.catalog import all_lessons
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import rules_lines
 from raftviz.ui.stage.ring.frames import cluster_picture

@@ -23,7 +23,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 
 PLANS = ("class-of-45-minutes", "second-class")
 MOST_STEPS = 150

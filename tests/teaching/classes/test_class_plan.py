@@ -7,7 +7,7 @@ import pytest
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
 from raftviz.teaching.classes.plan_check import check_lesson_or_plan, check_plan
-from raftviz.teaching.lessons.catalog import names_of, plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import names_of, plans_in, shipped_folder
 from tests.course import shipped_lessons
 from tests.teaching.lessons import sample_lessons
 

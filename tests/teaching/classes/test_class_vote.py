@@ -4,8 +4,8 @@ import pytest
 
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.teaching.classes.class_vote import wrong_vote, wrong_vote_text
-from raftviz.teaching.lessons.pointing import PointQuestion, ServerTarget, options_of
-from raftviz.teaching.lessons.questions import Option, Question
+from raftviz.teaching.lessons.model.pointing import PointQuestion, ServerTarget, options_of
+from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.running.step_progress import Poll
 
 NEVER = Condition("False", lambda _: False)

@@ -14,7 +14,7 @@ from raftviz.teaching.classes.lesson_copies import with_lessons_of_stops
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework.packing import packed
-from raftviz.teaching.lessons.catalog import find_lesson, shipped_folder
+from raftviz.teaching.lessons.library.catalog import find_lesson, shipped_folder
 
 pytestmark = pytest.mark.usefixtures("shipped")
 

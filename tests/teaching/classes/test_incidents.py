@@ -21,7 +21,7 @@ from raftviz.teaching.classes.what_if.incidents import (
 )
 from raftviz.teaching.classes.what_if.recovery import Recovery
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from tests.teaching.classes.booking_positions import BOOKING, end_of
 from tests.teaching.classes.lost_messages import dropped, final_state
 

@@ -9,10 +9,10 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
-from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.catalog import lessons_in, read_file
-from raftviz.teaching.lessons.pointing import lettered_choices
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.library.catalog import lessons_in, read_file
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.pointing import lettered_choices
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import FURTHER_BOXES, TOPICS
 from raftviz.tools.consequences.consequence import find_consequence

@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.explain import decision_text
 from raftviz.teaching.classes import page_topics
 from raftviz.teaching.classes.page_topics import PageTopic
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.rounds.situation import RoundSituation
 from tests.teaching.rounds.all_recipes import RECIPES
 

@@ -8,7 +8,7 @@ from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.stop_choices import read_choices
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.teaching.decisions.played_consequence import of_belief

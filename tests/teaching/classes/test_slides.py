@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from tests.course import shipped_lessons
 from tests.teaching.classes.prepared_slides import moment, prepared
 

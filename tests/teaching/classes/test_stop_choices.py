@@ -7,7 +7,7 @@ from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.stop_choices import StopChoices, read_choices
 from raftviz.teaching.classes.stop_pages import stop_pages
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from tests.teaching.classes.prepared_slides import moment, prepared
 from tests.teaching.lessons.lesson_steps import result
 

@@ -21,8 +21,8 @@ from raftviz.teaching.classes.story import Story
 from raftviz.teaching.classes.story_draft import NEUTRAL_TITLE, NOT_REACHED, reading_story
 from raftviz.teaching.classes.story_lesson import saving_lesson, writing_lesson
 from raftviz.teaching.homework.packing import packed
+from raftviz.teaching.lessons.model.passages import folded_line
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
-from raftviz.teaching.lessons.passages import folded_line
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.sharing.shared_run import suggested_questions

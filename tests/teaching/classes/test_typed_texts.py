@@ -13,11 +13,11 @@ from raftviz.teaching.classes.stop_choices import StopChoices, read_choices
 from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.classes.story import Story
 from raftviz.teaching.classes.story_lesson import writing_lesson
-from raftviz.teaching.lessons.blocks import Notes, Prose
-from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.blocks import Notes, Prose
+from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
-from raftviz.teaching.lessons.questions import Option, Question
 from tests.teaching.classes.played_stories import played, story_of
 
 PIECES = (

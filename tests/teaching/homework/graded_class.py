@@ -14,7 +14,7 @@ from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.packing import drawing_pools
 from raftviz.teaching.homework.submission import Submission, submission_bytes
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
 
 HEAD = "---\ntitle: Week 1\n---\n\n"
 PLAN = f"{HEAD}- 6 points: [Crash](lesson:a-leader-falls)\n"

@@ -12,7 +12,7 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, rea
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.homework.own_question import WrittenAnswer, WrittenQuestion
 from raftviz.teaching.homework.packing import packed
-from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 

@@ -16,7 +16,7 @@ from raftviz.teaching.homework.gradebook import (
     WrongAnswer,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove, TimedAction
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove, TimedAction
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from tests.teaching.homework.given_scores import gradebook_of, graded

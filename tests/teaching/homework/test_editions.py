@@ -19,10 +19,10 @@ from raftviz.teaching.homework.hand_in import evidence_of, submission_of
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.scoring import score, score_item
 from raftviz.teaching.homework.submission import SeenResult, read_submission
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.editions import edition_of
 from raftviz.teaching.lessons.final_test.generator import final_test
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
 from tests.teaching.lessons.progress.student import Student

@@ -20,8 +20,8 @@ from raftviz.teaching.homework.submission import (
     read_submission,
     submission_bytes,
 )
+from raftviz.teaching.lessons.model.evidence import step_ids
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.progress.evidence import step_ids
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from raftviz.teaching.lessons.running.challenge import solution_text

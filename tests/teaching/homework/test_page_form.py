@@ -12,7 +12,7 @@ from raftviz.teaching.homework.identical_work import identical_groups
 from raftviz.teaching.homework.page_form import PageLesson, hand_in_data
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import SeenResult
-from raftviz.teaching.lessons.progress.evidence import (
+from raftviz.teaching.lessons.model.evidence import (
     Attempt,
     Evidence,
     LessonMove,

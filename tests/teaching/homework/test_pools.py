@@ -17,11 +17,11 @@ from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.packing import drawing_pools, packed
 from raftviz.teaching.homework.quiz_pool import POOL_SIZE
 from raftviz.teaching.homework.scoring import score
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.editions import work_keys
 from raftviz.teaching.lessons.final_test import generator
-from raftviz.teaching.lessons.final_test.numbers import NEW_TESTS, name_of_test
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonNotFoundError
+from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS, name_of_test
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from tests.teaching.homework.graded_class import HEAD, assignment, work
 from tests.teaching.homework.page_items import page_items
 

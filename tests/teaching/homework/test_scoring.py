@@ -15,9 +15,9 @@ from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.scoring import codes_of, score
 from raftviz.teaching.homework.submission import SeenResult, read_submission, submission_bytes
 from raftviz.teaching.lessons.final_test.generator import final_test
-from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonText
+from raftviz.teaching.lessons.model.evidence import Evidence, Forfeit
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.teaching.write_raft import rule_search
 from raftviz.teaching.write_raft.rule_search import RuleRequest
 from tests.teaching.homework.graded_class import (

@@ -16,7 +16,7 @@ from raftviz.core.session.selection import PickedClient, PickedMessage, PickedSe
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import MISHAP, ActionError
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.trials import action_of, solution_of
 from tests.course import shipped_lessons

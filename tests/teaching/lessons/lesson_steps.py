@@ -2,7 +2,7 @@
 
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 

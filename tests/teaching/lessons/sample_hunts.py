@@ -3,11 +3,9 @@
 from functools import cache
 
 from raftviz.compat.archived_lessons import archived_text
-from raftviz.teaching.lessons.hidden_variants import (
-    explained_variants,
-)
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.running.hidden_variants import explained_variants
 from tests.course import shipped_lessons
 
 HEAD = """---

@@ -4,8 +4,9 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun

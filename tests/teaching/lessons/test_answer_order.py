@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 from tests.teaching.lessons.sample_lessons import lesson
 
 

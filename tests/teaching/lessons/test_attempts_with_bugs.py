@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.scenario.parser import read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.session.state_cursor import StateCursor
-from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 

@@ -19,18 +19,18 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import NEEDS_NO_BUG, check_lesson
-from raftviz.teaching.lessons.catalog import LessonFile
-from raftviz.teaching.lessons.hidden_variants import (
+from raftviz.teaching.lessons.library.catalog import LessonFile
+from raftviz.teaching.lessons.library.source import read_bytes
+from raftviz.teaching.lessons.model.step_needs import suspect_rules
+from raftviz.teaching.lessons.parsing.bug_questions import WRONG_REPAIRS, rule_options
+from raftviz.teaching.lessons.parsing.parser import decode_lesson, read_lesson
+from raftviz.teaching.lessons.running.hidden_variants import (
     draw_number,
     explained_variants,
     hidden_variants,
 )
-from raftviz.teaching.lessons.parsing.bug_questions import WRONG_REPAIRS, rule_options
-from raftviz.teaching.lessons.parsing.parser import decode_lesson, read_lesson
 from raftviz.teaching.lessons.running.replays import REPAIRED
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import read_bytes
-from raftviz.teaching.lessons.step_needs import suspect_rules
 from tests.as_text import as_text
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_hunts import (

@@ -6,7 +6,7 @@ from raftviz.core.reference.glossary import GLOSSARY
 from raftviz.core.scenario.raft_facts import can_win
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.raft.server import Leader
-from raftviz.teaching.lessons.pointing import PointQuestion
+from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 

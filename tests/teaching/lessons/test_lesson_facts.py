@@ -15,7 +15,7 @@ from raftviz.core.session.milestones import MilestoneKind, deleted_entries
 from raftviz.core.sim.actions.types import Request
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
-from raftviz.teaching.lessons.catalog import LessonFile, find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import LessonFile, find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.teaching.lessons.lesson_steps import holds, step_of

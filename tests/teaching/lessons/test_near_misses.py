@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
-from raftviz.teaching.lessons.catalog import read_file
+from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.running.wanderer import follow_way, make_move, outlook_of, wait
 

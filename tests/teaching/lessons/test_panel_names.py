@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.reference.panel_titles import PanelId, panel_id, panel_title
-from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.step_needs import uses_panel
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.step_needs import uses_panel
 
 
 @pytest.mark.parametrize("panel", PanelId)

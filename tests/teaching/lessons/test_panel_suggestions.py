@@ -3,8 +3,8 @@
 import pytest
 
 from raftviz.teaching.classes.plan_check import check_plan
-from raftviz.teaching.lessons.catalog import read_file
-from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.teaching.lessons.library.catalog import read_file
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 
 HEAD = "---\ntitle: A\n---\n\n"
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.core.sim.actions.clients import Request, with_own_client
-from raftviz.teaching.lessons.catalog import read_file
+from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.sample_lessons import start_lesson
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import LessonFile
+from raftviz.teaching.lessons.library.catalog import LessonFile
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from tests.course import shipped_lessons
 

@@ -9,19 +9,19 @@ from random import Random
 
 import pytest
 
+from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
-from raftviz.teaching.lessons.blocks import MeasurementTask, Task
-from raftviz.teaching.lessons.catalog import (
+from raftviz.teaching.lessons.library.catalog import (
     LessonFile,
     all_lessons,
-    check_file,
     find_lesson,
     names_of,
     read_file,
 )
+from raftviz.teaching.lessons.model.blocks import MeasurementTask, Task
+from raftviz.teaching.lessons.model.pointing import PointQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.pointing import PointQuestion
-from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.random_runs import runs

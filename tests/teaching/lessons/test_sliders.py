@@ -11,10 +11,10 @@ from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.slider_checks import MET_AT_START
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun

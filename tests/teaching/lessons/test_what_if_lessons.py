@@ -6,9 +6,9 @@ import pytest
 from raftviz.core.properties.leases import CLOCKS
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import FuturesTask, Prose
-from raftviz.teaching.lessons.parsing import futures_tasks
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.blocks import FuturesTask, Prose
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.running.futures_goals import OTHER_MOMENT, obstacles
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
@@ -162,15 +162,15 @@ def test_a_follower_with_a_correct_clock_protects_the_lease(step, change):
 def test_only_the_futures_that_a_task_asks_for_finish_it(change, is_accepted):
     run = step_of(LUCK, "which-entries-survive")
     asked = FuturesQuestion(fresh_timers=True, followed=FollowedEntry(2, 1))
-    found = futures_tasks.obstacles(run.current, run.session.moment, attrs.evolve(asked, **change))
+    found = obstacles(run.current, run.session.moment, attrs.evolve(asked, **change))
     assert [not obstacle for obstacle in found.values()] == [is_accepted]
 
 
 def test_the_futures_of_a_later_moment_finish_no_task():
     run = step_of(LUCK, "a-hundred-futures")
     perform(run, "until any_leader")
-    found = futures_tasks.obstacles(run.current, run.session.moment, FuturesQuestion())
-    assert [*found.values()] == [futures_tasks.OTHER_MOMENT]
+    found = obstacles(run.current, run.session.moment, FuturesQuestion())
+    assert [*found.values()] == [OTHER_MOMENT]
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from raftviz.core.reference.glossary import words_in
 from raftviz.core.reference.questions import raft_questions
 from raftviz.core.reference.rulebook import RULES
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lookup.articles import (
     Article,
     bug_articles,

@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.teaching.lessons.puzzles import puzzle_lesson, puzzle_step
-from raftviz.teaching.lessons.rounds import round_lesson, round_step
+from raftviz.teaching.lessons.exercises.puzzles import puzzle_lesson, puzzle_step
+from raftviz.teaching.lessons.exercises.rounds import round_lesson, round_step
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round

@@ -6,9 +6,9 @@ from raftviz.core.analysis.clusters import position_at
 from raftviz.core.analysis.position import entries_in, has
 from raftviz.core.sim.actions import types as acts
 from raftviz.raft.addresses import names
+from raftviz.teaching.lessons.exercises.puzzles import example_lesson_of, puzzle_lesson, puzzle_step
 from raftviz.teaching.lessons.final_test.question import START, lesson_text
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson, puzzle_step
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.practice.puzzle_results import used_moves
 from raftviz.teaching.puzzles.histories import shape_of

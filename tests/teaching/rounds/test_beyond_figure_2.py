@@ -12,8 +12,8 @@ from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.decisions import answering
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.open_decisions import open_decisions
+from raftviz.teaching.lessons.exercises.rounds import round_lesson, round_step
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.rounds import round_lesson, round_step
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.round import draw_round

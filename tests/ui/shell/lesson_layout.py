@@ -8,7 +8,7 @@ from raftviz.ui.shell.lesson_view.step_height import WINDOW
 from raftviz.ui.shell.lesson_view.view import LessonView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stories.endings import EndingsView
-from raftviz.ui.teaching.lessons.step_sliders import StepSliders
+from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.user import Person
 

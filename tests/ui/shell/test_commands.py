@@ -20,7 +20,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.cluster import Options
-from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.tools.search.results import SearchFinding
 from raftviz.ui.base.preferences import Preferences

@@ -9,11 +9,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from raftviz.core.session.selection import PickedServer
-from raftviz.teaching.lessons.catalog import all_lessons
-from raftviz.teaching.lessons.step_needs import tools_of
+from raftviz.teaching.lessons.library.catalog import all_lessons
+from raftviz.teaching.lessons.model.step_needs import tools_of
 from raftviz.ui.shell.lesson_view.step_height import WINDOW, find_long_steps
 from raftviz.ui.shell.panel_table import PANELS
-from raftviz.ui.teaching.lessons.recap_card import RecapCard
+from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
 from tests.teaching.lessons.sample_lessons import CRASH, PREDICTION, lesson
 from tests.ui.answering import give_answer
 from tests.ui.shell.lesson_layout import LONG, corner_of_main_button, file_with, view_of

@@ -5,7 +5,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons import catalog, source
+from raftviz.teaching.lessons.library import catalog, source
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell import panel_preparation
 from raftviz.ui.shell.panel_preparation import PanelPreparation

@@ -14,7 +14,7 @@ import raftviz
 from raftviz.resources import asset_path
 from raftviz.system.platforms import keyboard
 from raftviz.system.platforms.keyboard import SHORTCUT_IN_TEXT, native_keys
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.base.qt.menu_keys import MENUS
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.markdown import rich_text

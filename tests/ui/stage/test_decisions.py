@@ -13,9 +13,9 @@ from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.viewpoint import as_seen
-from raftviz.teaching.lessons.rounds import round_lesson
+from raftviz.teaching.lessons.exercises.rounds import round_lesson
+from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text

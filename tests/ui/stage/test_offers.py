@@ -8,7 +8,7 @@ from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.staging import ONLY_WATCHING, Permissions, Staging
 from raftviz.teaching.lessons.authoring.reworded_quotes import quotes_reworded_text
-from raftviz.teaching.lessons.pointers import read_pointer
+from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette.dialog import CommandPalette

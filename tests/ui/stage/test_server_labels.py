@@ -8,7 +8,7 @@ from PySide6.QtGui import QImage, QPainter
 
 from raftviz.core.session.detour import Detour
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step

@@ -2,7 +2,7 @@
 
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.tools.consequences.consequence import find_consequence

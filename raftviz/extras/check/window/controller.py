@@ -88,7 +88,7 @@ class CheckController(QObject):
     def _tell_verdict(self, report: Report) -> None:
         """Show the verdict in the status bar, because the panel can be hidden."""
         self.editor_note = ""
-        self._context.session.show_status(summary(report))
+        self._context.controller.show_status(summary(report))
         self.changed.emit()
 
     # Correct the mapping
@@ -130,7 +130,7 @@ class CheckController(QObject):
             opening.session.seek(0)
             self._filing.take(SessionFile(opening.session))
             self._context.show_panel(PanelId.WRITE_RAFT)
-            self._context.session.play()
+            self._context.controller.play()
 
         self._filing.keep_before(lambda: self._opener.read(opening, "the recording", show))
 
@@ -142,6 +142,6 @@ class CheckController(QObject):
         else:
             remark = "The run shows raftviz's own servers, not your program."
             text = story_beside_raft(verdict.story)
-            self._opener.open_text(text, "the story", self._context.session.play)
+            self._opener.open_text(text, "the story", self._context.controller.play)
         self.effects[name] = f"{effect} {remark}"
         self.changed.emit()

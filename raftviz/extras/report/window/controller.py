@@ -34,7 +34,7 @@ class LogController(QObject):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
-        self._context, self._session = context, context.session
+        self._context, self._controller = context, context.controller
         self._filing, self._opener = context.get(DocumentController), context.get(SessionOpener)
         self._opener.logs_wanted.connect(self.open)
         self._opened: LogOpening | None = None
@@ -47,7 +47,7 @@ class LogController(QObject):
         self._timer = QTimer(self, interval=_LOOK_MS)
         self._timer.timeout.connect(self._look)
         self._reading = BackgroundSteps(
-            self, self._session.clock, self._replace, (UnreadableError,)
+            self, self._controller.clock, self._replace, (UnreadableError,)
         )
 
     def report_of(self, session: Session) -> "LogReport | None":
@@ -65,16 +65,16 @@ class LogController(QObject):
         def done() -> None:
             self.follow(follows=False)
             self._opened, self._pattern, self._sizes = opening, pattern, sizes
-            self._session.open(opening.session)
+            self._controller.open(opening.session)
             self._context.show_panel(PanelId.WHAT_HAPPENED)
-            self._session.show_status("")
+            self._controller.show_status("")
 
         def needs_pattern() -> bool:
             return opening.unknown is not None
 
         def otherwise() -> None:
             if needs_pattern():
-                self._session.show_status("")
+                self._controller.show_status("")
                 self.ask_for_pattern(names)
 
         self._opener.read(opening, opening.title, done, otherwise, needs_pattern)
@@ -86,7 +86,7 @@ class LogController(QObject):
         def go_on(names: Sequence[InputName], pattern: "LogPattern") -> None:
             self._filing.keep_before(lambda: self.open(names, pattern))
 
-        self._session.pause()
+        self._controller.pause()
         self._context.open_dialog(
             ImportDialog(self._context, self._filing.folder, names, self._texts, go_on)
         )
@@ -107,7 +107,7 @@ class LogController(QObject):
         self._reading.stop()
         if follows:
             self._timer.start()
-            self._session.end()
+            self._controller.end()
         else:
             self._timer.stop()
 
@@ -116,7 +116,7 @@ class LogController(QObject):
         from raftviz.extras.report.log_files import LogOpening
 
         opened = self._opened
-        if opened is None or opened.session is not self._session.session:
+        if opened is None or opened.session is not self._controller.session:
             self._timer.stop()
         elif not self._reading.isActive() and self._sizes != (sizes := _sizes(opened.names)):
             self._sizes = sizes
@@ -126,18 +126,18 @@ class LogController(QObject):
     def _replace(self, error: Exception | None) -> None:
         """Show the new lines. If the window shows the end, show the new end. Otherwise, stay at the same time."""
         if error is not None or self._next is None:
-            self._session.show_status(f"The logs could not be read again: {error}")
+            self._controller.show_status(f"The logs could not be read again: {error}")
             return
-        session, selected = self._session.session, self._session.selected
+        session, selected = self._controller.session, self._controller.selected
         is_at_end, time_us = session.at_end, session.time_us
         self._opened = self._next
-        self._session.open(self._next.session)
+        self._controller.open(self._next.session)
         if is_at_end:
-            self._session.end()
+            self._controller.end()
         else:
-            self._session.seek(time_us)
+            self._controller.seek(time_us)
         if isinstance(selected, PickedServer):
-            self._session.select(selected)
+            self._controller.select(selected)
 
 
 def _sizes(names: Sequence[InputName]) -> list[int]:

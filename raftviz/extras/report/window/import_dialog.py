@@ -109,9 +109,11 @@ class ImportDialog(Dialog):
         self._unknown_roles: set[str] = set()
         """How often the lines contain each fact."""
         self._counting = BackgroundSteps(
-            self, context.session.clock, self._finish_count, _ERRORS, self._show_count
+            self, context.controller.clock, self._finish_count, _ERRORS, self._show_count
         )
-        self._searching = BackgroundSteps(self, context.session.clock, self._finish_search, _ERRORS)
+        self._searching = BackgroundSteps(
+            self, context.controller.clock, self._finish_search, _ERRORS
+        )
         self._typing = QTimer(self, singleShot=True, interval=_TYPING_MS)
         self._typing.timeout.connect(self.check)
         self._create_widgets()

@@ -14,11 +14,11 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.details import USUAL_DETAILS, Detail
 from raftviz.core.sim.units import in_ms
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.authoring.decision_checks import why_not_posed
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.pointing import PointQuestion, without_answers
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.pointing import PointQuestion, without_answers
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.explanations import (
     INDEX,
     SHARE,

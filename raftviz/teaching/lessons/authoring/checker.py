@@ -11,7 +11,6 @@ from raftviz.core.reference.glossary import entry_of
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.units import US_PER_S, in_ms
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.answer_checks import (
     check_answers,
 )
@@ -21,7 +20,8 @@ from raftviz.teaching.lessons.authoring.lesson_length import (
 )
 from raftviz.teaching.lessons.authoring.link_checks import check_links, check_pictures
 from raftviz.teaching.lessons.authoring.slider_checks import check_sliders
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.library.source import LessonSource, LessonText, UnreadableLessonError
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     LessonAction,
     PlayedAction,
@@ -30,8 +30,9 @@ from raftviz.teaching.lessons.blocks import (
     Solution,
     Task,
 )
-from raftviz.teaching.lessons.hidden_variants import enabled_variant
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.teaching.lessons.running.hidden_variants import enabled_variant
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 
@@ -52,7 +53,7 @@ MAX_DELAY_US = 1_000
 
 
 def check_lesson(
-    read: Callable[..., model.Lesson], lessons: set[str], runs: int = 0
+    read: Callable[..., Lesson], lessons: set[str], runs: int = 0
 ) -> list[LessonFault]:
     """Return the errors in a lesson.
 
@@ -87,7 +88,7 @@ def _extended(faults: Iterable[LessonFault], words: str) -> list[LessonFault]:
 
 
 def _check_runs(
-    lesson: model.Lesson, read: Callable[[int | None], model.Lesson], lessons: set[str], runs: int
+    lesson: Lesson, read: Callable[[int | None], Lesson], lessons: set[str], runs: int
 ) -> list[LessonFault]:
     links = {target: line for (kind, target), line in lesson.links.items() if kind == "link"}
     faults = [
@@ -115,7 +116,7 @@ def _check_runs(
     return sorted(faults, key=lambda fault: fault.line)
 
 
-def _check_words(lesson: model.Lesson) -> Iterator[LessonFault]:
+def _check_words(lesson: Lesson) -> Iterator[LessonFault]:
     for goal in lesson.goals:
         if entry_of(goal) is None:
             yield LessonFault(1, f"the goal “{goal}” is not in the glossary")
@@ -136,7 +137,7 @@ def _check_words(lesson: model.Lesson) -> Iterator[LessonFault]:
                     yield LessonFault(option.line, sentence)
 
 
-def _check_play(lesson: model.Lesson, delay_us: int = 0) -> list[LessonFault]:
+def _check_play(lesson: Lesson, delay_us: int = 0) -> list[LessonFault]:
     try:
         run = LessonRun(lesson)
     except ScriptError as error:
@@ -161,7 +162,7 @@ def _check_play(lesson: model.Lesson, delay_us: int = 0) -> list[LessonFault]:
     return found
 
 
-def _check_without_bug(lesson: model.Lesson) -> list[LessonFault]:
+def _check_without_bug(lesson: Lesson) -> list[LessonFault]:
     """Return an error if the solutions also work without the bug that students must find.
 
     Students could then finish the task, but would not see any effect of the bug.
@@ -172,7 +173,7 @@ def _check_without_bug(lesson: model.Lesson) -> list[LessonFault]:
     return [LessonFault(lesson.steps[0].line, NEEDS_NO_BUG)] if is_solved else []
 
 
-def _without_bug(step: model.LessonStep) -> model.LessonStep:
+def _without_bug(step: LessonStep) -> LessonStep:
     """Return a copy of a step without the actions that enable bugs."""
     blocks = tuple(
         attrs.evolve(block, statements=tuple(filterfalse(enabled_variant, block.statements)))
@@ -194,7 +195,7 @@ def _wait(run: LessonRun) -> None:
     run.observe()
 
 
-def _met_by_waiting(lesson: model.Lesson) -> LessonFault | None:
+def _met_by_waiting(lesson: Lesson) -> LessonFault | None:
     """Return an error if the goal of a challenge is reached without any action."""
     run = LessonRun(lesson)
     _wait(run)
@@ -216,7 +217,7 @@ def _finished_tasks(run: LessonRun, blocks: Iterable[Block], when: str) -> Itera
 
 
 def _check_step(
-    run: LessonRun, number: int, step: model.LessonStep, delay_us: int
+    run: LessonRun, number: int, step: LessonStep, delay_us: int
 ) -> Iterator[LessonFault]:
     title = f"the step “{step.title}”"
     yield from _finished_tasks(run, step.blocks, "when the step begins")
@@ -264,3 +265,18 @@ def _missing_solution(run: LessonRun, tasks: Mapping[int, Task]) -> str:
             f"the solution ends too early; add the line {waits[0]} at its end, so that time passes"
         )
     return "the solution does not finish all tasks, even after some time; add the missing actions"
+
+
+def check_file(source: LessonSource, names: set[str], runs: int = 0) -> list[LessonFault]:
+    """Return all errors in a lesson.
+
+    Links may lead only to the lessons in ``names``.
+    ``runs`` says how often the lesson is tested. If it is 0, the default is used.
+    """
+    try:
+        text = LessonText.read(source)
+    except UnreadableLessonError as error:
+        return [LessonFault(0, error.problem)]
+    except OSError as error:
+        return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
+    return check_lesson(text.decode, names, runs)

@@ -2,7 +2,7 @@
 
 from raftviz.core.session.session import Session
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.arrival import arrivals, why_not_chosen
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.other_answer import other_answer

@@ -7,10 +7,10 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.sim.actions.types import Action, Crash, Partition
 from raftviz.raft.addresses import name
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.explanations import fits_explanation
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps, walk_step

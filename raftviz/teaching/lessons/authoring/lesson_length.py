@@ -5,14 +5,14 @@ from itertools import pairwise
 from raftviz.core.session.auto_speed import frame_times
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import US_PER_S
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import PlayedAction, Prose, ViewDirective
-from raftviz.teaching.lessons.parsing.markdown import words_in
+from raftviz.teaching.lessons.markup.markdown import words_in
+from raftviz.teaching.lessons.model.blocks import PlayedAction, Prose, ViewDirective
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 
 
-def words_of(step: model.LessonStep) -> int:
+def words_of(step: LessonStep) -> int:
     """Return the number of words in the text that all students read in a step."""
     return sum(words_in(block.text) for block in step.all(Prose))
 
@@ -30,7 +30,7 @@ _QUESTION_S = 30
 _FRAME_S = 0.25
 
 
-def estimated_minutes(lesson: model.Lesson) -> float:
+def estimated_minutes(lesson: Lesson) -> float:
     """Estimate how many minutes students need for a lesson, including tasks, questions and playback.
 
     Raises ScriptError if a solution of the lesson cannot be run.
@@ -41,7 +41,7 @@ def estimated_minutes(lesson: model.Lesson) -> float:
     return (sum(map(_text_s, lesson.steps)) + playback_s) / 60
 
 
-def _text_s(step: model.LessonStep) -> float:
+def _text_s(step: LessonStep) -> float:
     words = words_of(step) + sum(words_in(action.sentence) for action in step.all(PlayedAction))
     for question in step.predictions:
         texts = (question.question, question.because, *(option.text for option in question.options))

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator
 
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.decision_checks import missing_consequence
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_length import (
     estimated_minutes,
     words_of,
 )
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.deciding_event import late_stop
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
@@ -24,7 +24,7 @@ RECOMMENDED_WORDS = 60
 _MOST_STEPS, _MOST_MINUTES = 12, 15
 
 
-def find_warnings(lesson: model.Lesson) -> list[LessonFault]:
+def find_warnings(lesson: Lesson) -> list[LessonFault]:
     """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
     found = [*_step_warnings(lesson), *_reveal_warnings(lesson)]
     if not lesson.is_challenge:
@@ -32,7 +32,7 @@ def find_warnings(lesson: model.Lesson) -> list[LessonFault]:
     return sorted(found, key=lambda fault: fault.line)
 
 
-def _reveal_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+def _reveal_warnings(lesson: Lesson) -> Iterator[LessonFault]:
     run = LessonRun(lesson)
     for part in walk(run, range(len(lesson.steps))):
         if answer := part.answer:
@@ -41,7 +41,7 @@ def _reveal_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
                 yield LessonFault(answer.question.line, message)
 
 
-def _size_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+def _size_warnings(lesson: Lesson) -> Iterator[LessonFault]:
     if (steps := len(lesson.steps)) > _MOST_STEPS:
         yield LessonFault(1, f"the lesson has {steps} steps; write at most {_MOST_STEPS} steps")
     if (minutes := round(estimated_minutes(lesson))) > _MOST_MINUTES:
@@ -51,7 +51,7 @@ def _size_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
         yield LessonFault(1, message)
 
 
-def _step_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+def _step_warnings(lesson: Lesson) -> Iterator[LessonFault]:
     for step in lesson.steps:
         words = words_of(step)
         if words > RECOMMENDED_WORDS:

@@ -8,12 +8,12 @@ from raftviz.core.reference.rulebook import RULES
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError, did_you_mean
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.parsing.markdown import is_safe_link, is_web_link
+from raftviz.teaching.lessons.markup.markdown import is_safe_link, is_web_link
+from raftviz.teaching.lessons.markup.pointer_marks import is_pointer
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.parsing.pictures import with_pictures
-from raftviz.teaching.lessons.parsing.pointer_marks import is_pointer
-from raftviz.teaching.lessons.pointers import read_pointer
 
 
 def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> Iterator[LessonFault]:
@@ -49,7 +49,7 @@ def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> It
             yield LessonFault(line, f"the target of the link “{target}” does not exist{hint}")
 
 
-def check_pictures(lesson: model.Lesson) -> Iterator[LessonFault]:
+def check_pictures(lesson: Lesson) -> Iterator[LessonFault]:
     """Yield an error for each picture that cannot be shown."""
     try:
         pictures = with_pictures(lesson).pictures

@@ -4,9 +4,10 @@ import signal
 from multiprocessing.connection import Connection
 from pathlib import Path
 
-from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
+from raftviz.teaching.lessons.library import catalog
 
 Remarks = tuple[list[LessonFault], list[LessonFault]]
 """The errors and the warnings of a lesson."""
@@ -14,7 +15,7 @@ Remarks = tuple[list[LessonFault], list[LessonFault]]
 
 def remarks_on(path: Path) -> Remarks:
     """Check a lesson's file. Only a lesson without errors gets warnings."""
-    errors = catalog.check_file(path, catalog.names_of(catalog.all_lessons([path.parent])))
+    errors = check_file(path, catalog.names_of(catalog.all_lessons([path.parent])))
     lesson = None if errors else catalog.read_listed_file(path).lesson
     return errors, find_warnings(lesson) if lesson else []
 

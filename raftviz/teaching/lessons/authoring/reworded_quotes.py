@@ -6,7 +6,7 @@ former words here.
 
 import re
 
-from raftviz.teaching.lessons.pointers import TextPointer
+from raftviz.teaching.lessons.model.pointers import TextPointer
 
 _FORMER_COMMIT_LABELS = "committed to #{last_index}", "committed this"
 """The former labels above the committed entries. Their quotes point at the committed log."""

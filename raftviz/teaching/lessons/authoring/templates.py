@@ -14,10 +14,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
+from raftviz.teaching.lessons.library.source import LessonSource, LessonText
 from raftviz.teaching.lessons.parsing.outline import FrontMatter, name_of
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonSource, LessonText
 
 _HEADER = """---
 title: {title}

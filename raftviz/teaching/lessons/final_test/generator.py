@@ -16,7 +16,6 @@ from raftviz.raft.addresses import name, names
 from raftviz.raft.server import Leader
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.final_test.kinds import kind_at, round_in_test
-from raftviz.teaching.lessons.final_test.numbers import MOST_QUESTIONS, selection_of, title_of_test
 from raftviz.teaching.lessons.final_test.question import (
     MAJORITY,
     SERVERS,
@@ -26,6 +25,11 @@ from raftviz.teaching.lessons.final_test.question import (
     UnsuitableScenarioError,
     exactly,
     lesson_text,
+)
+from raftviz.teaching.lessons.model.final_test_numbers import (
+    MOST_QUESTIONS,
+    selection_of,
+    title_of_test,
 )
 from raftviz.teaching.puzzles.kinds import LEVELS, PUZZLES
 from raftviz.teaching.puzzles.puzzle import draw_puzzle

@@ -5,8 +5,8 @@ A kind is the name of a function in ``generator.py``, or the topic of a round or
 
 from raftviz.compat.old_tests import old_kind, old_selection
 from raftviz.compat.rounds.drawing import round_of_test
-from raftviz.teaching.lessons.final_test.numbers import Selection, selection_of
 from raftviz.teaching.lessons.final_test.question import SERVERS
+from raftviz.teaching.lessons.model.final_test_numbers import Selection, selection_of
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.situation import Round

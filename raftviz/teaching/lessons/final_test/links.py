@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from raftviz.compat import old_tests
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.final_test.numbers import (
+from raftviz.teaching.lessons.model.final_test_numbers import (
     CORE_TOPICS,
     MOST_QUESTIONS,
     QUESTIONS,

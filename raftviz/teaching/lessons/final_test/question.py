@@ -21,13 +21,13 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
-from raftviz.teaching.lessons.final_test.numbers import MINUTES, question_id
+from raftviz.teaching.lessons.exercises.puzzles import puzzle_step
+from raftviz.teaching.lessons.exercises.rounds import round_step
+from raftviz.teaching.lessons.model.final_test_numbers import MINUTES, question_id
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.directive import directive_text
 from raftviz.teaching.lessons.parsing.outline import STEP_ID
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.puzzles import puzzle_step
-from raftviz.teaching.lessons.questions import Question
-from raftviz.teaching.lessons.rounds import round_step
 from raftviz.teaching.lessons.running.correct_answer import find_correct_answer
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.puzzles.puzzle import Puzzle

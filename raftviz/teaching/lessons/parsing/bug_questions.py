@@ -22,7 +22,7 @@ from raftviz.raft.server import Persistent, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.questions import Option
+from raftviz.teaching.lessons.model.questions import Option
 
 _CORRECT: Mapping[str, str] = {
     "timer_after_vote_request": "After a “yes”, restart the timer. After a “no”, let it continue.",

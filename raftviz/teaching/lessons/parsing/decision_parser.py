@@ -12,10 +12,11 @@ from raftviz.core.scenario.tokens import TokenStream, tokenize
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.actions.action import MessageSelector
 from raftviz.core.sim.decisions.decision import DECISIONS
+from raftviz.teaching.lessons.model.ids import id_from
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, message_words
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, id_from, own_or_derived_id
+from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
 from raftviz.teaching.lessons.parsing.question_parser import question_settings, within_us
-from raftviz.teaching.lessons.questions import DecisionQuestion, message_words
 
 _SETTINGS = {"message", "decision", "within", "because", "id", "lesson"}
 

@@ -13,9 +13,9 @@ from markdown_it.token import Token
 
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError, did_you_mean
-from raftviz.teaching.lessons.parsing.escapes import ESCAPE, unescaped
-from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, without_pointers
-from raftviz.teaching.lessons.parsing.window_marks import in_window, outside_window
+from raftviz.teaching.lessons.markup.escapes import ESCAPE, unescaped
+from raftviz.teaching.lessons.markup.pointer_marks import POINTER, without_pointers
+from raftviz.teaching.lessons.markup.window_marks import in_window, outside_window
 
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
 _SETTING = re.compile(r"(\w+)\s*[:：]\s*(.*)")

@@ -9,7 +9,7 @@ from raftviz.core.sim.staging import ServerLabels
 from raftviz.raft.addresses import name as server_name
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import elided, name_fault
-from raftviz.teaching.lessons.blocks import Block
+from raftviz.teaching.lessons.model.blocks import Block
 from raftviz.teaching.lessons.parsing.directive import Directive
 
 LONGEST_LABEL = 16

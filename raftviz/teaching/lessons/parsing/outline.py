@@ -9,8 +9,7 @@ lesson parser, which is slower. The lesson parser uses this module.
 """
 
 import re
-import unicodedata
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache
 from pathlib import Path
 from textwrap import dedent
@@ -21,7 +20,8 @@ from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.resources import lesson_path
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES
-from raftviz.system.text_rules import words_in
+from raftviz.teaching.lessons.markup.fences import CODE_IN_DIRECTIVE
+from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
@@ -40,11 +40,6 @@ _QUOTED_ITEM_OR_COMMENT = re.compile(rf"(?<![^\s\[,])({_QUOTED_ITEM})|(?<![^\s\]
 _LIST_LINE = re.compile(r"^\s*-(?:\s|$)", re.MULTILINE)
 _MARKS = ("#", "`", "~", " ")
 """The first characters of headings and of blocks of code. All other lines are skipped to save time.
-"""
-CODE_IN_DIRECTIVE = r"`{3,}+(?=\{[\w-]+\})(?!.*```)"
-"""The beginning of a directive whose first line can contain code, as in ``{until} Press `K`.``
-
-In Markdown, such a line does not begin a block of code.
 """
 _FENCE = re.compile(rf" {{0,3}}(`{{3,}}+(?!.*`)|{CODE_IN_DIRECTIVE}|~{{3,}}+)(.*)")
 _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
@@ -237,33 +232,6 @@ STEP_ID, QUESTION_ID = "{{#{}}}", "id: {}"
 """How a lesson file sets ids. The first text stands after the title of a step. The second text is a
 line of a question.
 """
-
-
-@attrs.frozen
-class LessonIds:
-    """The ids of a lesson, of its steps in order, and of its questions.
-
-    ``questions`` contains the position of each question: the index of the step, and the line in the
-    file. Only progress from older versions of raftviz needs these positions.
-    """
-
-    name: str
-    former_names: tuple[str, ...] = ()
-    steps: tuple[str, ...] = ()
-    questions: Mapping[str, tuple[int, int]] = attrs.field(factory=dict)
-    former_steps: Mapping[str, str] = attrs.field(factory=dict)
-    """The ids of steps that no longer exist, each with the id of the step to which it leads."""
-
-    def step_index(self, step: str) -> int | None:
-        """Return the index of the step to which this id or former id leads, or None."""
-        step = self.former_steps.get(step, step)
-        return self.steps.index(step) if step in self.steps else None
-
-
-def id_from(text: str) -> str:
-    """Return the id for a title or a question: the words in lower case, joined by hyphens."""
-    text = unicodedata.normalize("NFC", text.lower())
-    return "-".join(words_in(text)) or "-".join(f"{ord(c):x}" for c in text)
 
 
 def own_or_derived_id(own_id: str | None, text: str, example: str, line: int) -> str:

@@ -30,8 +30,11 @@ from raftviz.raft.addresses import name as server_name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_file import decode_text
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.markup.escapes import unescaped
+from raftviz.teaching.lessons.markup.markdown import block_parser, references
+from raftviz.teaching.lessons.markup.pointer_marks import POINTER, pointer_mistake, pointers_in
+from raftviz.teaching.lessons.markup.window_marks import in_window, mark_mistake, outside_window
+from raftviz.teaching.lessons.model.blocks import (
     AttemptResult,
     Block,
     Bugfix,
@@ -52,7 +55,10 @@ from raftviz.teaching.lessons.blocks import (
     ViewDirective,
     WritingTask,
 )
-from raftviz.teaching.lessons.hidden_variants import read_candidates, with_drawn_name, without_name
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.challenge_rules import read_rules
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import (
@@ -61,10 +67,13 @@ from raftviz.teaching.lessons.parsing.directive import (
     markup_mistakes,
     read_directive,
 )
-from raftviz.teaching.lessons.parsing.escapes import unescaped
+from raftviz.teaching.lessons.parsing.drawn_bug import (
+    read_candidates,
+    with_drawn_name,
+    without_name,
+)
 from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
 from raftviz.teaching.lessons.parsing.label_parser import LABEL_FORM, read_labels, split_labels
-from raftviz.teaching.lessons.parsing.markdown import block_parser, references
 from raftviz.teaching.lessons.parsing.outline import (
     QUESTION_ID,
     STEP_ID,
@@ -73,13 +82,8 @@ from raftviz.teaching.lessons.parsing.outline import (
     split_title,
 )
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
-from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, pointer_mistake, pointers_in
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
 from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders, read_sliders
-from raftviz.teaching.lessons.parsing.window_marks import in_window, mark_mistake, outside_window
-from raftviz.teaching.lessons.questions import Question
-from raftviz.teaching.lessons.running.challenge import read_rules
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import RULE_NAMES
 from raftviz.tools.experiments.failover import GRAPHS
@@ -97,15 +101,15 @@ _LEADS = re.compile(r"leader s(\d{1,2}) in term (\d{1,4})")
 
 def decode_lesson(
     data: bytes, name: str, folder: str = "", seed: int | None = None, draw: int = 0
-) -> model.Lesson:
+) -> Lesson:
     """Read a lesson from the bytes of its file. Raises ScriptError if the lesson has an error."""
     return read_lesson(decode_text(data, MAX_SIZE, "lesson"), name, folder, seed, draw)
 
 
-def decode_head(data: bytes, name: str) -> model.LessonHead:
+def decode_head(data: bytes, name: str) -> LessonHead:
     """Read only the front matter from the bytes of a lesson's file. Raises ScriptError."""
     head = FrontMatter(_split_lines(decode_text(data, MAX_SIZE, "lesson")))
-    return model.LessonHead(name, head.former_names, read_candidates(head))
+    return LessonHead(name, head.former_names, read_candidates(head))
 
 
 def _split_lines(text: str) -> list[str]:
@@ -114,7 +118,7 @@ def _split_lines(text: str) -> list[str]:
 
 def read_lesson(
     text: str, name: str, folder: str = "", seed: int | None = None, draw: int = 0
-) -> model.Lesson:
+) -> Lesson:
     """Read a lesson from its text. ``seed`` replaces the seed in the file.
 
     If students must find one of several bugs, the number ``draw`` determines which one. Raises ScriptError
@@ -142,7 +146,7 @@ def read_lesson(
     named = (attrs.evolve(step, id=id_) for step in steps for id_ in (step.id, *step.former_ids))
     _check_ids("step", named, STEP_ID)
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
-    return model.Lesson(
+    return Lesson(
         name=name,
         title=head.title,
         part=head.part,
@@ -228,7 +232,7 @@ class _LessonReader:
 
     # Parse steps
 
-    def steps(self, first: int, details: DetailChange) -> Iterator[model.LessonStep]:
+    def steps(self, first: int, details: DetailChange) -> Iterator[LessonStep]:
         """Yield the steps of the lesson, which begin after the line ``first``."""
         found: dict[str, Any] = {}
         tokens = block_parser().parse("\n".join(self.lines[first:]), found)
@@ -531,7 +535,7 @@ def _lines_of(token: Token) -> list[int]:
     return token.map
 
 
-def _check_ids(kind: str, things: Iterable[model.LessonStep | Question], form: str) -> None:
+def _check_ids(kind: str, things: Iterable[LessonStep | Question], form: str) -> None:
     """Raise ScriptError if two steps or two questions have the same id."""
     lines: dict[str, int] = {}
     for thing in things:
@@ -544,7 +548,7 @@ def _check_ids(kind: str, things: Iterable[model.LessonStep | Question], form: s
         lines[thing.id] = thing.line
 
 
-def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> model.LessonStep:
+def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> LessonStep:
     """Create a step. Consecutive paragraphs become one block."""
     words, own, former = split_title(title)
     labels, blocks = split_labels(blocks)
@@ -567,7 +571,7 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
         if isinstance(block, ViewDirective):
             details = details.then(block.details)
     ids = [own_or_derived_id(id_, words, STEP_ID, line) for id_ in (own, *former)]
-    return model.LessonStep(words, line, tuple(joined), ids[0], details, tuple(ids[1:]), labels)
+    return LessonStep(words, line, tuple(joined), ids[0], details, tuple(ids[1:]), labels)
 
 
 def _with_results_in_tasks(blocks: list[Block]) -> list[Block]:

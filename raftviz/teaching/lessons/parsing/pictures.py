@@ -24,9 +24,9 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.desktop import NO_FONT_STATUS, NoFontError
 from raftviz.system.platforms.processes import Watchdog, end_with_this_process
 from raftviz.system.platforms.python_command import console_flags, python_command
-from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.markdown import is_safe_picture, references
+from raftviz.teaching.lessons.markup.markdown import is_safe_picture, references
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.lesson import Lesson
 
 MAX_PIXELS = 32_000_000
 """The maximum number of pixels in all pictures of a lesson together. They need 128 MB of memory."""

@@ -13,10 +13,10 @@ from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.tokens import TokenStream, tokenize
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.raft.addresses import name
-from raftviz.teaching.lessons import pointing
+from raftviz.teaching.lessons.model import pointing
+from raftviz.teaching.lessons.model.pointing import MOST_TARGETS, PointQuestion, Target
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.question_parser import QuestionParser, within_us
-from raftviz.teaching.lessons.pointing import MOST_TARGETS, PointQuestion, Target
 
 _FORMS = {
     "servers": "“servers: all” or “servers: S1, S2”",

@@ -29,11 +29,11 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.state_view import StateView
 from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.variants import PROGRESS, VARIANTS
+from raftviz.teaching.lessons.markup.escapes import unescaped
+from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.parsing.bug_questions import code_options, rule_options
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.escapes import unescaped
 from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
-from raftviz.teaching.lessons.questions import Option, Question
 
 DEFAULT_WITHIN_US = 2 * US_PER_S
 """How long the simulation continues to find a correct answer, if the question does not set

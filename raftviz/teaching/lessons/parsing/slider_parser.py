@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import Block, SliderBlock, SliderTask
-from raftviz.teaching.lessons.model import uses_cluster
+from raftviz.teaching.lessons.model.blocks import Block, SliderBlock, SliderTask
+from raftviz.teaching.lessons.model.lesson import uses_cluster
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.tools.experiments import studies
 

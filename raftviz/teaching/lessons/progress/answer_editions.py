@@ -7,13 +7,14 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from raftviz.compat.answers import archived_question
-from raftviz.teaching.lessons.editions import edition_of
-from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 
 if TYPE_CHECKING:  # The first frame of the window imports this module.
-    from raftviz.teaching.lessons.model import Lesson
-    from raftviz.teaching.lessons.questions import Question
+    from raftviz.teaching.lessons.model.lesson import Lesson
+    from raftviz.teaching.lessons.model.questions import Question
 
 # ruff: noqa: PLC0415 - slow to import
 
@@ -22,7 +23,7 @@ CURRENT = "current edition"
 
 def asked_question(lesson: "Lesson", question: "Question") -> AskedQuestion:
     """Return what the progress keeps about a question of a lesson."""
-    from raftviz.teaching.lessons.answers import answer_words
+    from raftviz.teaching.lessons.running.answers import answer_words
 
     options = enumerate(question.options)
     beliefs = {answer_words(question, at): option.belief for at, option in options if option.belief}
@@ -60,7 +61,7 @@ def belongs_to(lesson: LessonIds, stored_name: str, question: str) -> bool:
     heirs = [summary for summary in shipped_summaries() if stored_name in summary.ids.former_names]
     if len(heirs) == 1 or lesson.name not in (heir.name for heir in heirs):
         return True
-    from raftviz.teaching.lessons.source import LessonText
+    from raftviz.teaching.lessons.library.source import LessonText
 
     askers = [
         heir for heir in heirs if question in LessonText.read(heir.path).parse().ids.questions

@@ -9,7 +9,7 @@ The statements contain their own conditions, because a locked file can be read o
 import json
 from collections.abc import Collection
 
-from raftviz.teaching.lessons.editions import WorkKeys
+from raftviz.teaching.lessons.parsing.editions import WorkKeys
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile
 
 _OF_LESSON = "student = ? AND lesson IN (SELECT value FROM json_each(?))"

@@ -11,16 +11,16 @@ import attrs
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.lessons.editions import archived_edition, edition_of, edition_of_step
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import LessonMove
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of, edition_of_step
 from raftviz.teaching.lessons.progress.evidence_replay import REPLAY_ERRORS, MovePlayer
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import StepProgress
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 
 @attrs.frozen

@@ -8,9 +8,8 @@ import attrs
 
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.answers import believers_text
-from raftviz.teaching.lessons.editions import OWN_LESSON
-from raftviz.teaching.lessons.final_test.numbers import (
+from raftviz.teaching.lessons.library.source import LessonText, final_test_source
+from raftviz.teaching.lessons.model.final_test_numbers import (
     MAX_NUMBER,
     QUESTIONS,
     Selection,
@@ -19,8 +18,10 @@ from raftviz.teaching.lessons.final_test.numbers import (
     selection_of,
     title_of_test,
 )
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import OWN_LESSON
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.answer_editions import (
     CURRENT,
     asked_questions,
@@ -28,7 +29,7 @@ from raftviz.teaching.lessons.progress.answer_editions import (
 )
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentAnswer
-from raftviz.teaching.lessons.source import LessonText, final_test_source
+from raftviz.teaching.lessons.running.answers import believers_text
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import TOPICS
 

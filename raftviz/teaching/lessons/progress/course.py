@@ -12,10 +12,15 @@ from typing import NamedTuple
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.editions import edition_of
-from raftviz.teaching.lessons.final_test import numbers as tests
+from raftviz.teaching.lessons.model.final_test_numbers import (
+    MINUTES,
+    ids_of_test,
+    number_of_test,
+    title_of_test,
+)
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import (
-    LessonIds,
     LessonSummary,
     lesson_numbers,
     lesson_summary,
@@ -106,7 +111,7 @@ def course_item(
 
 def final_test_item(store: ProgressStore, number: int) -> CourseItem:
     """Return the final test with this number."""
-    return course_item(store, tests.ids_of_test(number), tests.title_of_test(number), tests.MINUTES)
+    return course_item(store, ids_of_test(number), title_of_test(number), MINUTES)
 
 
 class Course:
@@ -194,7 +199,7 @@ class Course:
         if summary := shipped or _own_lesson(path):
             return self._item(summary)
         # Settings of earlier releases name a test by a path that does not exist.
-        number = tests.number_of_test(path.stem)
+        number = number_of_test(path.stem)
         return final_test_item(self._store, number) if number else None
 
 

@@ -2,7 +2,7 @@
 
 from typing import Any, get_args
 
-from raftviz.teaching.lessons.progress.evidence import (
+from raftviz.teaching.lessons.model.evidence import (
     Attempt,
     Evidence,
     Forfeit,

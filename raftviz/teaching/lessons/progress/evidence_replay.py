@@ -15,11 +15,11 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import Decide
 from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.assumptions import Place, StepCircumstances
 from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
 from raftviz.teaching.lessons.running.slider_goals import meets_goal, numbered_positions

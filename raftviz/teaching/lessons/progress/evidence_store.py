@@ -10,13 +10,13 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
-from raftviz.teaching.lessons.parsing.outline import LessonIds
-from raftviz.teaching.lessons.progress.evidence import Attempt, Forfeit, LessonMove
+from raftviz.teaching.lessons.model.evidence import Attempt, Forfeit, LessonMove
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
 from raftviz.teaching.lessons.progress.progress_tables import Execute
 
 if TYPE_CHECKING:
-    from raftviz.teaching.lessons.editions import WorkKeys
+    from raftviz.teaching.lessons.parsing.editions import WorkKeys
 
 _OF_LESSON = "student = ? AND lesson IN (SELECT value FROM json_each(?))"
 _OF_ANY_EDITION = "student = ? AND instr(lesson || '@', ? || '@') = 1"

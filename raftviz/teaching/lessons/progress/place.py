@@ -6,7 +6,7 @@ If the place cannot be replayed, its step begins again. Without a place, the les
 import json
 from typing import Any, NamedTuple
 
-from raftviz.teaching.lessons.progress.evidence import LessonMove
+from raftviz.teaching.lessons.model.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
 
 

@@ -8,17 +8,17 @@ from contextlib import suppress
 
 from raftviz.core.session.undo import Cursor
 from raftviz.system.text_file import decode_text
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import LessonMove
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.evidence_replay import (
     REPLAY_ERRORS,
     MovePlayer,
     before_correction,
     change_progress,
 )
-from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.progress.place import LessonPlace
+from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.passage_texts import leads_to
 from raftviz.teaching.lessons.running.runner import LessonRun
 

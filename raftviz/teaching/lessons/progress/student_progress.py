@@ -16,8 +16,9 @@ from raftviz.system.text_rules import (
     normal_id,
     spelling_key,
 )
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.answer_editions import belongs_to
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile, Statement

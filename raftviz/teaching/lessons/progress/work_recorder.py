@@ -8,14 +8,14 @@ shows no correct answer, so its question stays open.
 import time
 from collections.abc import Iterable
 
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.evidence import Forfeit, step_ids
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.answer_editions import asked_question
-from raftviz.teaching.lessons.progress.evidence import Forfeit, step_ids
 from raftviz.teaching.lessons.progress.evidence_store import FirstTry
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
 

@@ -10,9 +10,9 @@ import attrs
 
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.lessons.blocks import Bugfix, MeasurementTask
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.blocks import Bugfix, MeasurementTask
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import shared_events
 

@@ -15,8 +15,8 @@ from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import duration_text
 from raftviz.core.sim.world import World
-from raftviz.teaching.lessons.blocks import Block, LessonAction, Task
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question, message_words
+from raftviz.teaching.lessons.model.blocks import Block, LessonAction, Task
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question, message_words
 from raftviz.teaching.lessons.running.correct_answer import MAX_EVENTS, CorrectAnswer
 
 _OBVIOUS = (d.VOTE, d.LEAD, d.ACCEPT, d.COMMIT, d.STEP_DOWN)

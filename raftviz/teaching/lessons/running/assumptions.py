@@ -26,11 +26,11 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.blocks import Hint, Prose, StatementBlock, Task
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.passages import is_timeless
-from raftviz.teaching.lessons.questions import Question, message_words
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.blocks import Hint, Prose, StatementBlock, Task
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.passages import is_timeless
+from raftviz.teaching.lessons.model.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 from raftviz.teaching.lessons.running.explanations import (
     COMMAND,

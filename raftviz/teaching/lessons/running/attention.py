@@ -8,13 +8,19 @@ from raftviz.core.explain.point import StagePoint
 from raftviz.core.explain.still_true import is_still_true
 from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
-from raftviz.teaching.lessons.blocks import LessonAction, PlayedAction, Prose, Task, ViewDirective
-from raftviz.teaching.lessons.highlights import named_servers
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.blocks import (
+    LessonAction,
+    PlayedAction,
+    Prose,
+    Task,
+    ViewDirective,
+)
+from raftviz.teaching.lessons.model.highlights import named_servers
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.model.step_needs import invites_rewinding, tools_of, uses_rules
 from raftviz.teaching.lessons.running.attempts import AttemptFeedback
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import StepProgress
-from raftviz.teaching.lessons.step_needs import invites_rewinding, tools_of, uses_rules
 
 SILENCE = Headline("", "")
 

@@ -6,7 +6,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.whiteboard import REST_US
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     LessonAction,
     PlayedAction,
@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.blocks import (
     Task,
     ViewDirective,
 )
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
 from raftviz.teaching.lessons.running.challenge import Part
 from raftviz.teaching.lessons.running.replays import repeat_without_bug

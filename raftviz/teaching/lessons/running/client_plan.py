@@ -9,9 +9,9 @@ from raftviz.core.sim.clients.client_names import ClientPlan, sole_passengers
 from raftviz.files.scenario_files import LESSON_SUFFIX
 from raftviz.raft.state_machine import passenger_of
 from raftviz.resources import lesson_path
-from raftviz.teaching.lessons.blocks import StatementBlock
-from raftviz.teaching.lessons.editions import UNSTORED, edition_of
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.blocks import StatementBlock
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import UNSTORED, edition_of
 from raftviz.teaching.lessons.running.trials import action_of
 
 

@@ -9,7 +9,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.world import World
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 
 MAX_EVENTS = 50_000
 """The maximum number of events that are simulated for one question. This takes about a second."""

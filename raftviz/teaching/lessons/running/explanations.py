@@ -2,9 +2,9 @@
 
 import re
 
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.pointing import PointQuestion
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.pointing import PointQuestion
+from raftviz.teaching.lessons.model.questions import Question
 
 _WORDS = (
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",

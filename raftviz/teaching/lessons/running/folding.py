@@ -51,7 +51,7 @@ import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.teaching.lessons.blocks import MeasurementTask, PlayedAction, SliderBlock, Task
+from raftviz.teaching.lessons.model.blocks import MeasurementTask, PlayedAction, SliderBlock, Task
 from raftviz.teaching.lessons.running.passage_texts import (
     PassageText,
     continues_result,

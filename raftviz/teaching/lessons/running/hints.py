@@ -7,8 +7,8 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions.types import Action
 from raftviz.raft.addresses import Naming
-from raftviz.teaching.lessons.blocks import Task, WritingTask
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.blocks import Task, WritingTask
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
 

@@ -19,8 +19,8 @@ from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.raft.variants import variant_named
-from raftviz.teaching.lessons.model import ChallengeRules
-from raftviz.teaching.lessons.requirements import Requirement, requirement_of
+from raftviz.teaching.lessons.model.lesson import ChallengeRules
+from raftviz.teaching.lessons.model.requirements import Requirement, requirement_of
 from raftviz.teaching.lessons.running.obstacles import holds
 from raftviz.teaching.lessons.running.trials import Plan, action_of
 

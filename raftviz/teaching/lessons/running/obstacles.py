@@ -16,7 +16,7 @@ from raftviz.core.sim.members import members_of
 from raftviz.core.sim.state_view import StateView
 from raftviz.raft.addresses import name
 from raftviz.raft.quorum import is_quorum
-from raftviz.teaching.lessons.requirements import Requirement, parts_of, requirement_of
+from raftviz.teaching.lessons.model.requirements import Requirement, parts_of, requirement_of
 
 
 def why_open(condition: Condition, now: StateView, failed: StateView, solved: StateView) -> str:

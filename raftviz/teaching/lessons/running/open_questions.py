@@ -10,15 +10,15 @@ from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.history import History
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging, VerdictMarks
-from raftviz.teaching.lessons.blocks import ViewDirective
-from raftviz.teaching.lessons.mentions import points_at_messages
-from raftviz.teaching.lessons.pointing import (
+from raftviz.teaching.lessons.model.blocks import ViewDirective
+from raftviz.teaching.lessons.model.mentions import points_at_messages
+from raftviz.teaching.lessons.model.pointing import (
     MessageTarget,
     ServerTarget,
     targets_of,
     without_answers,
 )
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_of
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 

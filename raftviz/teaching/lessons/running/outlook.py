@@ -37,7 +37,7 @@ from raftviz.core.sim.actions.types import (
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import is_in
 from raftviz.teaching.lessons.running.lost_goals import why_impossible
@@ -114,7 +114,7 @@ Looking = Generator[Outlook | None, None, Outlook]
 class LookAhead:
     """Remembers the progress before each action of the student, and calculates the ``Outlook``."""
 
-    def __init__(self, session: Session, blocks: BlockRunner, lesson: model.Lesson) -> None:
+    def __init__(self, session: Session, blocks: BlockRunner, lesson: Lesson) -> None:
         self._session, self._blocks, self._lesson = session, blocks, lesson
         self.most_moves = lesson.rules.most if lesson.rules else 0
         """The limit of a challenge or a puzzle, or 0."""

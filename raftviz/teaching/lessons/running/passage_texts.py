@@ -10,8 +10,8 @@ import attrs
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import History
-from raftviz.teaching.lessons.blocks import PlayedAction
-from raftviz.teaching.lessons.passages import acts_at_once, is_narration, is_work
+from raftviz.teaching.lessons.model.blocks import PlayedAction
+from raftviz.teaching.lessons.model.passages import acts_at_once, is_narration, is_work
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 

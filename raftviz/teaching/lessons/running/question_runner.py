@@ -4,8 +4,8 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import LessonAction, PlayedAction
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.blocks import LessonAction, PlayedAction
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import decided
 from raftviz.teaching.lessons.running.assumptions import AssumptionGuard
 from raftviz.teaching.lessons.running.block_runner import BlockRunner

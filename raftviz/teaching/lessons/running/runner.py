@@ -21,18 +21,18 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy, Viewpoint
 from raftviz.core.sim.staging import Permissions, Staging
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import PlayedAction
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.hidden_variants import is_bug_hunt
-from raftviz.teaching.lessons.passages import is_timeless
-from raftviz.teaching.lessons.progress.evidence import LessonMove
-from raftviz.teaching.lessons.progress.move_log import MoveLog
+from raftviz.teaching.lessons.model.blocks import PlayedAction
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.passages import is_timeless
 from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, StepCircumstances
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import ACTIVITIES
 from raftviz.teaching.lessons.running.client_plan import client_plan
 from raftviz.teaching.lessons.running.folding import Folding, PassageFolder
+from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
+from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.open_questions import (
     continued_question,
     secrecy_of,
@@ -61,7 +61,7 @@ class LessonRun:
 
     def __init__(
         self,
-        lesson: model.Lesson,
+        lesson: Lesson,
         session: Session | None = None,
         solved: Iterator[tuple[Place, StepCircumstances]] | None = None,
     ) -> None:
@@ -578,12 +578,12 @@ class LessonRun:
         self.observer.skip_events()
         return bool(reached)
 
-    def solve(self, step: model.LessonStep) -> None:
+    def solve(self, step: LessonStep) -> None:
         """Perform the solution of a step, and answer its questions correctly."""
         for _ in self.solving(step):
             pass
 
-    def solving(self, step: model.LessonStep, delay_us: int = 0) -> Iterator[None]:
+    def solving(self, step: LessonStep, delay_us: int = 0) -> Iterator[None]:
         """Perform the solution of a step, and answer its questions correctly. Yield after each change.
 
         After each statement and each answer, continue the simulation for ``delay_us``.
@@ -596,7 +596,7 @@ def _own_answers(step: StepProgress) -> dict[int, Answer]:
     return {at: answer for at, answer in step.answers.items() if answer.is_scored}
 
 
-def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, StepCircumstances]]:
+def solved_situations(lesson: Lesson) -> Iterator[tuple[Place, StepCircumstances]]:
     """Run the solutions of a lesson. Yield the situation at the start of each step and at each question."""
     session = Session.of_settings(lesson.settings)
     with suppress(ScriptError):  # `lessons check` reports the error

@@ -17,10 +17,10 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.blocks import Block, Prose, ViewDirective
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.blocks import Block, Prose, ViewDirective
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.deciding_event import stop_position
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.open_questions import secrecy_of, staging_of
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun

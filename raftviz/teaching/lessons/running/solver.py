@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 
 from raftviz.core.scenario.syntax_tree import NumberedStatement, RunUntilTime
 from raftviz.core.session.session import Session
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import Solution
+from raftviz.teaching.lessons.model.blocks import Solution
+from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
@@ -28,7 +28,7 @@ class StepSolver:
         self._questions, self._observer = questions, observer
 
     def solving(
-        self, step: model.LessonStep, delay_us: int, given: Mapping[int, Answer]
+        self, step: LessonStep, delay_us: int, given: Mapping[int, Answer]
     ) -> Iterator[None]:
         """Perform the solution of a step, and answer its questions correctly. Yield after each change.
 

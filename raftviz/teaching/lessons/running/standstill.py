@@ -19,7 +19,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.quorum import is_quorum
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.requirements import parts_of, requirement_of
+from raftviz.teaching.lessons.model.requirements import parts_of, requirement_of
 from raftviz.teaching.lessons.running.trials import MAX_EVENTS, WAITING_US, StepTrial
 from raftviz.teaching.puzzles.move_count import count_moves
 

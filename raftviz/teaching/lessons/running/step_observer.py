@@ -11,7 +11,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
-from raftviz.teaching.lessons.model import ChallengeRules
+from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import ActionCount, is_in
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner

@@ -6,7 +6,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Branch
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     LessonAction,
     MeasurementTask,
@@ -15,12 +15,12 @@ from raftviz.teaching.lessons.blocks import (
     SliderTask,
     Task,
 )
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.passages import acts_at_once, waits_for_tasks
-from raftviz.teaching.lessons.progress.evidence import LessonMove, task_id
-from raftviz.teaching.lessons.progress.move_log import MoveLog
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.evidence import LessonMove, task_id
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.passages import acts_at_once, waits_for_tasks
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
+from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.tools.experiments.studies import Positions, SliderStudy
 
 MOST_HANDS = 999

@@ -5,7 +5,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.events import Acted, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import COUNT_COPY
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 

@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.session.moves import rests
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.blocks import Block, MeasurementTask, PlayedAction, Task
+from raftviz.teaching.lessons.model.blocks import Block, MeasurementTask, PlayedAction, Task
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.passage_texts import work_of
 from raftviz.teaching.lessons.running.runner import LessonRun

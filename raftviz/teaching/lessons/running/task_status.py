@@ -4,8 +4,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.units import ms_text
-from raftviz.teaching.lessons.blocks import Task
-from raftviz.teaching.lessons.requirements import parts_of, requirement_of
+from raftviz.teaching.lessons.model.blocks import Task
+from raftviz.teaching.lessons.model.requirements import parts_of, requirement_of
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 

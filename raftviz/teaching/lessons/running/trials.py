@@ -20,7 +20,7 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import AttemptResult, Solution
+from raftviz.teaching.lessons.model.blocks import AttemptResult, Solution
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.tools.consequences.future import is_quiet
 

@@ -6,8 +6,9 @@ from urllib.parse import unquote
 
 from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
 from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId, panel_for, panel_title
-from raftviz.teaching.lessons import model, step_needs
-from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
+from raftviz.teaching.lessons.markup.markdown import markdown, text_of
+from raftviz.teaching.lessons.model import step_needs
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 
 
 class PagePart(StrEnum):
@@ -24,7 +25,7 @@ class PagePart(StrEnum):
     BUG_BADGE = "badge"
 
 
-def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> frozenset[PagePart]:
+def parts_of_step(lesson: Lesson, number: int, *, hides_bug: bool) -> frozenset[PagePart]:
     """Return the parts that the window shows in the step with this index."""
     step = lesson.steps[number]
     panels = step_needs.panels_of(step)
@@ -39,13 +40,13 @@ def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> froz
     return frozenset(part for part in PagePart if is_shown[part])
 
 
-def panels_below_stage(step: model.LessonStep) -> tuple[str, ...]:
+def panels_below_stage(step: LessonStep) -> tuple[str, ...]:
     """Return the ids of the panels of a step that a page shows below its stage."""
     panels = PanelId.CLIENTS, PanelId.STATE_MACHINES, PanelId.SELECTION
     return tuple(panel for panel in panels if step_needs.uses_panel(step, panel))
 
 
-def omission_texts(step: model.LessonStep, shown: Iterable[str]) -> list[str]:
+def omission_texts(step: LessonStep, shown: Iterable[str]) -> list[str]:
     """Return a sentence in Markdown for each panel of a step that a page lacks.
 
     ``shown`` has the panels that only this kind of page has. A timeline is only omitted as in the window.

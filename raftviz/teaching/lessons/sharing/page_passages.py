@@ -7,14 +7,21 @@ verdicts.
 from collections.abc import Iterable
 
 from raftviz.core.session.undo import Cursor
-from raftviz.teaching.lessons.blocks import Block, PlayedAction, ProofLine, Prose, SliderTask, Task
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
-from raftviz.teaching.lessons.passages import folded_line, has_only_words
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.markup.pointer_marks import POINTER
+from raftviz.teaching.lessons.model.blocks import (
+    Block,
+    PlayedAction,
+    ProofLine,
+    Prose,
+    SliderTask,
+    Task,
+)
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.passages import folded_line, has_only_words
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.passage_texts import continues_result, texts_up_to, work_of
 from raftviz.teaching.lessons.running.solution_walk import StepPart
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
 
 
 def played_blocks(part: StepPart) -> list[Block]:

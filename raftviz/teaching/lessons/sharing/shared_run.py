@@ -21,8 +21,7 @@ from raftviz.core.sim.staging import UNSTAGED, Staging
 from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.sentences import paragraph
 from raftviz.raft.server import Candidate
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     Bugfix,
     PlayedAction,
@@ -31,8 +30,10 @@ from raftviz.teaching.lessons.blocks import (
     SliderTask,
     Task,
 )
-from raftviz.teaching.lessons.pointing import without_answers
-from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.pointing import without_answers
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.running.step_progress import shared_events
@@ -51,7 +52,6 @@ from raftviz.teaching.lessons.sharing.page_passages import (
     result_position,
     work_sentence,
 )
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.slider_texts import prepared_markdown
 from raftviz.tools.experiments.studies import SliderStudy
 
@@ -255,7 +255,7 @@ def shared_session(
     return SharedRun(title, stretches, is_whole=is_whole, secrecy=secrecy, tells_news=True)
 
 
-def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAILS) -> SharedRun:
+def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> SharedRun:
     """Return the step with this index, in which the lesson has done the tasks. Raises ScriptError."""
     run = LessonRun(lesson)
     run.session.spoilers.level = level

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from raftviz.raft.sentences import capitalized
-from raftviz.teaching.lessons.parsing.markdown import as_markdown
+from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.tools.experiments.studies import Positions, SliderStudy
 from raftviz.tools.experiments.sweep import StudyResult, run_study
 

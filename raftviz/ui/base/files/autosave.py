@@ -57,7 +57,7 @@ class AutosaveController(QObject, SessionCopies):
         super().__init__(context.window)
         self._window = context.window
         self._preferences = context.preferences
-        self._controller = context.session
+        self._controller = context.controller
         self._filing = filing
         self._opener = opener
         self._folder = folder

@@ -49,7 +49,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "cluster-size", "Number of servers…", "Cluster", (),
         "Start a new cluster with three, five, seven or another number of servers.",
-        lambda c: c.get(SessionOpener).new_cluster(on_whiteboard=c.session.session.is_on_whiteboard),
+        lambda c: c.get(SessionOpener).new_cluster(on_whiteboard=c.controller.session.is_on_whiteboard),
     ),
     WindowCommand(
         "open", "Open…", "File", ("Ctrl+O",),

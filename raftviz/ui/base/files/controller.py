@@ -85,7 +85,7 @@ class DocumentController(QObject):
         super().__init__(context.window)
         self._context = context
         self._window = context.window
-        self._controller = context.session
+        self._controller = context.controller
         self._preferences = context.preferences
         self.session = self._controller.session
         """The session that the user opened. A comparison with a file does not change this value."""

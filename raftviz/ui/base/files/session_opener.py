@@ -87,7 +87,7 @@ class SessionOpener(QObject):
         super().__init__(context.window)
         self._context = context
         self._window = context.window
-        self._controller = context.session
+        self._controller = context.controller
         self._filing = filing
         self._settings: Settings | None = None
         """The settings of the last cluster that the user created in the dialog."""

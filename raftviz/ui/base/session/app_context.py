@@ -31,7 +31,7 @@ class AppContext:
     the class of the controller.
     """
 
-    session: SessionController
+    controller: SessionController
     preferences: Preferences
     actions: Mapping[str, QAction]
     """The menu entries of all commands, by command id."""
@@ -63,7 +63,9 @@ class AppContext:
 
     def run_task(self, words: str, steps: Generator[None, None, None], **functions: Any) -> None:
         """Run a long task in short steps. ``ChunkedTask`` describes ``functions``."""
-        ChunkedTask(words, steps, clock=self.session.clock, parent=self.window, **functions).begin()
+        ChunkedTask(
+            words, steps, clock=self.controller.clock, parent=self.window, **functions
+        ).begin()
 
     def ask_for_new_file(
         self,
@@ -90,9 +92,9 @@ class AppContext:
             write()
         except OSError as error:
             reason = error.strerror or error
-            self.session.show_status(f"The file could not be saved to {path}: {reason}.")
+            self.controller.show_status(f"The file could not be saved to {path}: {reason}.")
         else:
-            self.session.show_saved_file(path)
+            self.controller.show_saved_file(path)
 
     def register(self, feature: Feature) -> Feature:
         """Return an object, such as a controller. ``get`` returns the same object by its class."""

@@ -125,7 +125,7 @@ def obstacle_text(obstacle: str) -> str:
 @requires("Select a server first.")
 def has_server(context: AppContext) -> bool:
     """Return whether a server is selected."""
-    return context.session.selected_server is not None
+    return context.controller.selected_server is not None
 
 
 def obstacle_of(action: QAction) -> str:

@@ -14,8 +14,8 @@ from markdown_it.token import Token
 from markdown_it.utils import EnvType, OptionsDict
 
 from raftviz.system.platforms.keyboard import native_code, native_keys
-from raftviz.teaching.lessons.parsing.markdown import is_lesson_link, markdown
-from raftviz.teaching.lessons.parsing.pointer_marks import FACT, POINTER, is_pointer, link_of
+from raftviz.teaching.lessons.markup.markdown import is_lesson_link, markdown
+from raftviz.teaching.lessons.markup.pointer_marks import FACT, POINTER, is_pointer, link_of
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.line_breaks import unbroken
 

@@ -11,15 +11,15 @@ def _switch(option: str, title: str, key: str, about: str) -> WindowCommand:
     """Return the command that turns an option on or off."""
 
     def is_on(context: AppContext) -> bool:
-        moment, host = context.session.session.moment, context.session.selected_host
+        moment, host = context.controller.session.moment, context.controller.selected_host
         server = 0 if host is None else host.id
         return bool(
             getattr(moment.network.current_options(moment.history.settings.options, server), option)
         )
 
     def run(context: AppContext) -> None:
-        server = context.session.selected_server
-        context.session.dispatch(acts.SetOption(option, not is_on(context), server))
+        server = context.controller.selected_server
+        context.controller.dispatch(acts.SetOption(option, not is_on(context), server))
 
     return WindowCommand(
         option.replace("_", "-"), title, "Cluster", (key,),
@@ -30,7 +30,7 @@ def _switch(option: str, title: str, key: str, about: str) -> WindowCommand:
 
 @requires("A server waits for your decision.")
 def _may_see_settings(context: AppContext) -> bool:
-    return not context.session.session.spoilers.secrecy.viewpoint
+    return not context.controller.session.spoilers.secrecy.viewpoint
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

@@ -54,7 +54,7 @@ class SettingsPopover(QFrame):
         room: Callable[[bool], tuple[int, int] | None],
     ) -> None:
         super().__init__(context.window)
-        self._context, self._session = context, context.session
+        self._context, self._controller = context, context.controller
         self._room = room
         self.scope: model.Scope = None
         self._effects = Effects()
@@ -81,11 +81,11 @@ class SettingsPopover(QFrame):
         self._add_head(column)
         column.addWidget(area, 1)
         self._add_foot(column)
-        self._session.state_changed.connect(self._update)
-        self._session.time_advanced.connect(self._show_effects)
-        self._session.playback_changed.connect(self._update)
-        self._session.selection_changed.connect(self.follow_selection)
-        self._session.session_changed.connect(self._cancel)
+        self._controller.state_changed.connect(self._update)
+        self._controller.time_advanced.connect(self._show_effects)
+        self._controller.playback_changed.connect(self._update)
+        self._controller.selection_changed.connect(self.follow_selection)
+        self._controller.session_changed.connect(self._cancel)
         context.window.installEventFilter(self)
         context.get(Stage).installEventFilter(self)
         # After a click, Space must still play and pause.
@@ -112,7 +112,7 @@ class SettingsPopover(QFrame):
         self.for_selected.setToolTip("Select a server or a link, to change only its settings.")
         self.for_all.clicked.connect(lambda: self._set_scope(None))
         self.for_selected.clicked.connect(
-            lambda: self._set_scope(model.scope_of(self._session.selected))
+            lambda: self._set_scope(model.scope_of(self._controller.selected))
         )
         add_items(
             column,
@@ -183,7 +183,9 @@ class SettingsPopover(QFrame):
 
     def follow_selection(self) -> None:
         """Apply the sliders to the selected link or running server, or else to all."""
-        self._set_scope(model.default_scope(self._session.session.moment, self._session.selected))
+        self._set_scope(
+            model.default_scope(self._controller.session.moment, self._controller.selected)
+        )
 
     def _set_scope(self, scope: model.Scope) -> None:
         if self.isHidden():
@@ -196,19 +198,19 @@ class SettingsPopover(QFrame):
     # Act
 
     def _act(self, row: SettingRow, span: Span) -> None:
-        self._session.dispatch(model.action_for(row, span, self.scope))
+        self._controller.dispatch(model.action_for(row, span, self.scope))
 
     def _set_option(self, name: str, new: OptionValue) -> None:
-        self._session.dispatch(SetOption(name, new, model.scope_server(self.scope) or None))
+        self._controller.dispatch(SetOption(name, new, model.scope_server(self.scope) or None))
 
     def _send(self) -> None:
         self._set_scope(
             self.scope
         )  # The request must already meet a value that the user is entering.
-        if not self._session.session.spoilers.secrecy.awaits_prediction:
-            self._session.play()
+        if not self._controller.session.spoilers.secrecy.awaits_prediction:
+            self._controller.play()
         # Ask the leader directly. Otherwise, the first response time would include the search for it.
-        moment = self._session.session.moment
+        moment = self._controller.session.moment
         server = None if moment.history.is_live else suggested_target(moment, None)
         self._context.get(RequestController).send_suggestion(server)
 
@@ -221,7 +223,7 @@ class SettingsPopover(QFrame):
     def _update(self) -> None:
         if self.isHidden():
             return
-        session = self._session.session
+        session = self._controller.session
         moment = session.moment
         self._show_switch()
         self.form.show_groups(model.headings(moment, self.scope))
@@ -239,7 +241,7 @@ class SettingsPopover(QFrame):
         QTimer.singleShot(0, self, self._place)  # The task of a lesson can have grown.
 
     def _show_options(self) -> None:
-        session, server = self._session.session, model.scope_server(self.scope)
+        session, server = self._controller.session, model.scope_server(self.scope)
         settings = session.history.settings
         self.form.show_options(
             settings, session.moment.network.current_options(settings.options, server)
@@ -251,7 +253,10 @@ class SettingsPopover(QFrame):
         self.new_cluster.setVisible(self.scope is None)
 
     def _show_switch(self) -> None:
-        moment, selected = self._session.session.moment, model.scope_of(self._session.selected)
+        moment, selected = (
+            self._controller.session.moment,
+            model.scope_of(self._controller.selected),
+        )
         text = f"Only {model.scope_name(moment, selected)}" if selected else "Selected"
         self.for_selected.setText(literal(text))
         self.for_selected.setEnabled(selected is not None)
@@ -271,7 +276,7 @@ class SettingsPopover(QFrame):
 
     def _show_effects(self) -> None:
         if not self.isHidden():
-            moment = self._session.session.moment
+            moment = self._controller.session.moment
             self._effects.follow(moment)
             self.took.show_text(self._effects.requests_text(moment))
             self.leader.show_text(self._effects.leader_text(moment))

@@ -12,7 +12,7 @@ def _comparing(context: AppContext) -> bool:
 
 @requires("Make your decision first. A comparison would show more than the server knows.")
 def _can_compare(context: AppContext) -> bool:
-    return _comparing(context) or not context.session.session.spoilers.secrecy.viewpoint
+    return _comparing(context) or not context.controller.session.spoilers.secrecy.viewpoint
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
@@ -60,7 +60,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
             "Show the left branch on the right, and the right branch on the left.",
-        lambda c: c.session.comparing.swap(), _comparing,
+        lambda c: c.controller.comparing.swap(), _comparing,
         formerly=("Swap the sides", "Swap sides"),
     ),
 )  # fmt: skip

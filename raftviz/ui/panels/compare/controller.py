@@ -46,10 +46,10 @@ class CompareController(QObject):
         super().__init__(context.window)
         self._context = context
         self._window = context.window
-        self._controller = context.session
+        self._controller = context.controller
         self._pages = pages
         self._connect_views = connect_views
-        self._comparing = context.session.comparing
+        self._comparing = context.controller.comparing
         self._theme = LIGHT
         self._text_scale = 1.0
         self._is_open = False

@@ -10,24 +10,24 @@ from raftviz.ui.panels.history.why_commands import open_history
 
 @requires(ONLY_IN_SIMULATIONS)
 def _can_have_branches(context: AppContext) -> bool:
-    return not context.session.session.is_recording
+    return not context.controller.session.is_recording
 
 
 @requires("There is only one branch. In a simulation, press N to create another branch.")
 def _has_several(context: AppContext) -> bool:
-    return len(context.session.session.history.visible) > 1
+    return len(context.controller.session.history.visible) > 1
 
 
 @requires(native_keys("There are no bookmarks. Press Ctrl+D to add a bookmark."))
 def _has_bookmarks(context: AppContext) -> bool:
-    return bool(context.session.session.bookmarks)
+    return bool(context.controller.session.bookmarks)
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "open-branch", "New branch", "Branch", ("N",),
         "Create a branch that begins at the displayed time. The current branch keeps its later events.",
-        lambda c: c.session.open_branch(), _can_have_branches, short="New branch",
+        lambda c: c.controller.open_branch(), _can_have_branches, short="New branch",
         formerly=("Open a branch here",),
     ),
     WindowCommand(
@@ -77,7 +77,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "delete-bookmark", "Delete the bookmark", "Branch", ("Ctrl+Shift+D",),
         "Delete the bookmark at the displayed time. You can undo this.",
         lambda c: c.get(BranchController).delete_bookmark(), requires(
-            "There is no bookmark at the displayed time.")(lambda c: bookmark_at_cursor(c.session.session) is not None),
+            "There is no bookmark at the displayed time.")(lambda c: bookmark_at_cursor(c.controller.session) is not None),
         formerly=("Delete the bookmark here",),
     ),
 )  # fmt: skip

@@ -49,7 +49,7 @@ class BranchController(QObject):
         super().__init__(context.window)
         self._context = context
         self._window = context.window
-        self._controller = context.session
+        self._controller = context.controller
         self._theme = LIGHT
 
     def connect_timeline(self, timeline: TimelineView) -> None:

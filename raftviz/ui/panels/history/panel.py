@@ -47,7 +47,7 @@ class HistoryView(View):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._context, self._controller = context, context.session
+        self._context, self._controller = context, context.controller
         self._branches = context.get(BranchController)
         self._caption = context.get(Caption)
         self._position: tuple[Branch, int] | None = None

@@ -22,7 +22,7 @@ def open_history(context: AppContext) -> HistoryView:
 
 def _ask(context: AppContext) -> None:
     """Explain the selected item. If nothing is selected, explain the last event."""
-    controller = context.session
+    controller = context.controller
     explained = controller.explained_moment
     controller.pause()
     if controller.selected is None:
@@ -41,11 +41,11 @@ def _follow(context: AppContext, *, is_effect: bool) -> None:
 
 def _last_violation(context: AppContext) -> PickedViolation | None:
     """Return the violation that the caption tells, or else the last one before the displayed time."""
-    session = context.session.session
+    session = context.controller.session
     violations = session.violations
     if not violations:
         return None
-    told = context.session.point.headline.violation
+    told = context.controller.point.headline.violation
     wanted = told if told in violations else violations[-1]
     found = enumerate(session.checker.violations)
     return PickedViolation(next(place for place, violation in found if violation == wanted))
@@ -54,7 +54,7 @@ def _last_violation(context: AppContext) -> PickedViolation | None:
 def _show_contradiction(context: AppContext) -> None:
     violation = _last_violation(context)
     if violation is not None:
-        context.session.pause()
+        context.controller.pause()
         open_history(context).look_at(violation)
 
 
@@ -80,29 +80,29 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "contradiction", "Explain the violation", "Why", ("Shift+Q",),
         "Show the two events that together violate a property of Raft.",
-        _show_contradiction, requires("No property of Raft is violated.")(lambda c: bool(c.session.session.violations)),
+        _show_contradiction, requires("No property of Raft is violated.")(lambda c: bool(c.controller.session.violations)),
         formerly=("Show the contradiction",),
     ),
     WindowCommand(
         "entry-before", "Select the previous entry", "Why", ("L",),
         "Select the log entry before the selected entry. If no entry is selected, select the newest "
         "entry of the selected server, or of the leader if no server is selected.",
-        lambda c: choose_entry(c.session, -1), formerly=("Select an entry",),
+        lambda c: choose_entry(c.controller, -1), formerly=("Select an entry",),
     ),
     WindowCommand(
         "entry-behind", "Select the next entry", "Why", ("Shift+L",),
         "Select the log entry after the selected entry.",
-        lambda c: choose_entry(c.session, 1), formerly=("Select a newer entry",),
+        lambda c: choose_entry(c.controller, 1), formerly=("Select a newer entry",),
     ),
     WindowCommand(
         "next-vote", "Select the next vote", "Why", ("O",),
         "Select the next vote in the current election. If no vote is selected, select the first one.",
-        lambda c: choose_vote(c.session, 1), formerly=("Select a vote",),
+        lambda c: choose_vote(c.controller, 1), formerly=("Select a vote",),
     ),
     WindowCommand(
         "last-vote", "Select the previous vote", "Why", ("Shift+O",),
         "Select the previous vote in the current election. If no vote is selected, select the last one.",
-        lambda c: choose_vote(c.session, -1),
+        lambda c: choose_vote(c.controller, -1),
     ),
     WindowCommand(
         "why-up", "Explain a cause", "Why", ("Alt+Up",),

@@ -31,7 +31,7 @@ def open_rules(context: AppContext) -> "RulesView":
 def _title(context: AppContext) -> str:
     """Return the text of the toolbar's button. It counts the changes of the open page, or of the run."""
     view = context.panels[PanelId.RULES].view if context.is_panel_shown(PanelId.RULES) else None
-    changes = view.changes if view else context.session.session.moment.named_variants
+    changes = view.changes if view else context.controller.session.moment.named_variants
     return f"Rules · {len(changes)} changed" if changes else "Rules"
 
 
@@ -56,7 +56,7 @@ def _toggle_search(context: AppContext) -> None:
 
 def _deciding_rule(context: AppContext) -> str:
     """Return the id of the rule that has just decided."""
-    last = context.session.explained_moment.last
+    last = context.controller.explained_moment.last
     return deciding_rule(last) if last is not None else ""
 
 
@@ -70,7 +70,7 @@ def _toggle_code(context: AppContext) -> None:
 
 def _go_to_use(context: AppContext, *, back: bool) -> None:
     """Go to the next or the previous event in which a server uses the opened or the deciding rule."""
-    controller, view = context.session, context.panels[PanelId.RULES].view
+    controller, view = context.controller, context.panels[PanelId.RULES].view
     rule = view.rule.id if view is not None and view.rule else _deciding_rule(context)
     moment = controller.session.moment
     if not rule:
@@ -112,7 +112,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "server-variants", "Change a rule on one server…", "Cluster", ("Alt+Shift+G",),
         "Choose changed rules, such as typical bugs, that only the selected server follows.",
-        lambda c: c.show_in_panel(PanelId.RULES, c.session.selected_server), has_server,
+        lambda c: c.show_in_panel(PanelId.RULES, c.controller.selected_server), has_server,
         says=naming_server("Change a rule on {}…", "Change a rule on one server…"),
         acts=(acts.EnableVariant,), formerly=("Enable bugs on one server",),
     ),

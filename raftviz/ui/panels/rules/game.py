@@ -41,20 +41,20 @@ class RuleGame(QObject):
             if self.bar is None:
                 self.bar = LevelBar(self._context)
                 self.bar.solved.connect(self._keep_tick)
-            self._context.session.end()
+            self._context.controller.end()
             self.bar.begin(Level(story))
 
         self._context.get(SessionOpener).open_text(story.setup, "the whiteboard", begin)
 
     def _keep_tick(self) -> None:
-        changes = self._context.session.session.history.settings.variants
+        changes = self._context.controller.session.history.settings.variants
         if not self.is_solved(changes):
             self._context.preferences.solved_rules += (_level_name(changes),)
 
     def beside_raft(self, answer: VerdictAnswer) -> None:
         """Open the story of an answer beside the same actions with Raft's rules."""
         assert answer.story is not None
-        back = partial(setattr, self._context.session.comparing, "opened_from", "rules")
+        back = partial(setattr, self._context.controller.comparing, "opened_from", "rules")
         self._context.get(SessionOpener).open_text(
             story_beside_raft(answer.story), "the story", back
         )

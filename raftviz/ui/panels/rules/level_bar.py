@@ -36,7 +36,7 @@ class LevelBar(QWidget):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._controller = controller = context.session
+        self._controller = controller = context.controller
         self._playing: tuple[Session, Level] | None = None
         self._judged: object = None
         self._hinted: Action | None = None

@@ -76,7 +76,7 @@ class RulesView(View):
         self._run: tuple[object, ...] = ()
         """The open run and its changes, as the page has last seen them."""
         self._secrets: tuple[object, ...] = ()
-        self._judging = BackgroundSteps(self, context.session.clock, slice_s=_SLICE_S)
+        self._judging = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
         game = RuleGame(context)
         self.sheet = RuleSheet(game.is_solved)
         self.sheet.chosen.connect(self._choose)
@@ -138,13 +138,13 @@ class RulesView(View):
         """Search only while the page is visible. The user's choice stays when the page closes."""
         was_seen, self._is_seen = self._is_seen, seen
         if not seen:
-            moment = self._context.session.session.moment
+            moment = self._context.controller.session.moment
             if self._server and self.changes == changes_of(moment, self._server):
                 self._replace(changes_of(moment, None))
             self._judging.stop()
             self._server = None
         elif not was_seen:
-            self._context.session.pause()  # The page hides the stage and the play bar.
+            self._context.controller.pause()  # The page hides the stage and the play bar.
             self._judge()
         self._context.update_actions()
 
@@ -179,7 +179,7 @@ class RulesView(View):
         rule, _, function = str(thing).partition("#")
         if isinstance(thing, int):
             self._server = thing
-            self._replace(changes_of(self._context.session.session.moment, thing))
+            self._replace(changes_of(self._context.controller.session.moment, thing))
         elif rule in RULES:
             self.rule = RULES[rule]
             self._code = (getattr(functions.RULES, function),) if function else self.rule.code
@@ -270,7 +270,7 @@ class RulesView(View):
     # Show the state
 
     def _show(self) -> None:
-        card, session = self.card, self._context.session.session
+        card, session = self.card, self._context.controller.session
         secrecy, has_error = session.spoilers.secrecy, self.sheet.has_error
         # While a question is asked, the sentences of Raft could answer it, too.
         is_asked = bool(self._hidden) and bool(secrecy.shows_only_facts or secrecy.viewpoint)
@@ -319,7 +319,7 @@ class RulesView(View):
         elif self.shown_verdict is None:
             self.card.show_text("Searching for harm…", "")
         else:
-            note = left_out_text(self.changes, self._context.session.session.moment)
+            note = left_out_text(self.changes, self._context.controller.session.moment)
             self.card.show_verdict(self.shown_verdict, note)
 
     def _follow(self, url: QUrl) -> None:

@@ -69,7 +69,7 @@ class RunButtons(FlowRow):
         self.game.setVisible(answer is not None and RuleGame.can_start(answer))
         cluster = counted(size, "server") if size else "a cluster"
         self.cluster.setText(f"Run {cluster} with {'these rules' if changes[1:] else 'this rule'}")
-        naming = self._context.session.naming
+        naming = self._context.controller.naming
         target = f"only on {naming.name(server)}" if server else "in the open run ▾"
         self.apply.setText(literal(f"Use {target}"))
         set_style_property(self.apply, "accent", "true" if server else "false")
@@ -105,7 +105,7 @@ class RunButtons(FlowRow):
         if self._server:
             self._apply(self._server)
             return
-        moment, menu = self._context.session.session.moment, QMenu(self.apply)
+        moment, menu = self._context.controller.session.moment, QMenu(self.apply)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for server in (None, *moment.servers):
             text = f"Only on {moment.naming.name(server)}" if server else "On all servers"
@@ -115,7 +115,7 @@ class RunButtons(FlowRow):
 
     def _apply(self, server: int | None) -> None:
         """Change the rules at the displayed time, and show the stage."""
-        controller = self._context.session
+        controller = self._context.controller
         moment = controller.session.moment
         actions = [*actions_for(self._changes, moment, server)]
         status = options_text(self._changes, moment, server)

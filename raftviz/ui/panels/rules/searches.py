@@ -108,6 +108,6 @@ class SearchStrip(QWidget):
             self.finding = news if news.found else None
             self._show(news.says if news.found else f"{news.says} {NO_PROOF}")
         if not self.isVisible():
-            self._context.session.show_status(self.told.text())
+            self._context.controller.show_status(self.told.text())
         if self._opens_result:
             self.open_found()

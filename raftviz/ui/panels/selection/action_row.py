@@ -16,7 +16,7 @@ class ActionRow(OfferRow):
     def __init__(self, context: AppContext) -> None:
         self._commands = context.actions
         self._takeover, self._machine = OptionButton("Take over"), OptionButton("State machine")
-        super().__init__(context.session, self._takeover, self._machine)
+        super().__init__(context.controller, self._takeover, self._machine)
         for button, command in ((self._takeover, "take-over"), (self._machine, "select-machine")):
             button.setObjectName(command)
             button.setToolTip(context.actions[command].statusTip())

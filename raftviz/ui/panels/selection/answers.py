@@ -63,7 +63,7 @@ class Answers(QWidget):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._context, self._controller = context, context.session
+        self._context, self._controller = context, context.controller
         self.found: PositionAnswers | None = None
         self._problem = ""
         """Why the solver cannot answer."""
@@ -77,7 +77,7 @@ class Answers(QWidget):
         self._fate = 0
         """The number of the selected entry among the fates."""
         self._solver = BackgroundSteps(
-            self, context.session.clock, self._end, (NoPositionError,), slice_s=_SLICE_S
+            self, context.controller.clock, self._end, (NoPositionError,), slice_s=_SLICE_S
         )
         self.editor, self.verdicts, self.reasons = (
             PositionEditor(context),

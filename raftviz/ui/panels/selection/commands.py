@@ -28,11 +28,11 @@ def open_selection(context: AppContext) -> SelectionView:
 
 
 def _is_on(context: AppContext) -> bool:
-    return context.session.session.is_on_whiteboard
+    return context.controller.session.is_on_whiteboard
 
 
 def _switch(context: AppContext) -> None:
-    controller, was_on = context.session, _is_on(context)
+    controller, was_on = context.controller, _is_on(context)
     if was_on:
         controller.play()
     controller.select(
@@ -43,9 +43,9 @@ def _switch(context: AppContext) -> None:
 
 def _ask(context: AppContext) -> "Answers":
     """Show the answers about the logs, and return their widget."""
-    context.session.select(None)
-    if not may_answer(context.session.session.moment):
-        context.session.show_status(HIDDEN_ANSWERS)
+    context.controller.select(None)
+    if not may_answer(context.controller.session.moment):
+        context.controller.show_status(HIDDEN_ANSWERS)
     return open_selection(context).ask()
 
 
@@ -68,14 +68,14 @@ def open_position(context: AppContext, text: str) -> None:
 
 
 def _select_machine(context: AppContext) -> None:
-    assert context.session.selected_server is not None
-    context.session.select(PickedMachine(context.session.selected_server))
+    assert context.controller.selected_server is not None
+    context.controller.select(PickedMachine(context.controller.selected_server))
     context.arrangement.open(PanelId.SELECTION)
 
 
 def _select_next(context: AppContext) -> None:
     """Select the object whose event is due first, or else the one whose event follows that of the selected one."""
-    controller = context.session
+    controller = context.controller
     controller.pause()
     owners = [*first_events(controller.session.moment)]
     if not owners:
@@ -88,12 +88,12 @@ def _select_next(context: AppContext) -> None:
 
 @requires("First select a message, a server or a client that has a pending event.")
 def _selection_has_event(context: AppContext) -> bool:
-    picked = context.session.selected
-    return picked is not None and picked in first_events(context.session.session.moment)
+    picked = context.controller.selected
+    return picked is not None and picked in first_events(context.controller.session.moment)
 
 
 def _let_happen(context: AppContext) -> None:
-    controller = context.session
+    controller = context.controller
     assert controller.selected is not None
     controller.dispatch(action_to_run(first_events(controller.session.moment)[controller.selected]))
     owners = first_events(controller.session.moment)

@@ -39,7 +39,7 @@ class SelectionView(View):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._context, self._controller = context, context.session
+        self._context, self._controller = context, context.controller
         self.page = SelectionPage(context)
         self.answers: Answers | None = None
         """The answers about the logs. They are created when they are first needed, as the solver is slow to import."""

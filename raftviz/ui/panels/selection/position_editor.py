@@ -36,7 +36,7 @@ class PositionEditor(QWidget):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._context, self._controller = context, context.session
+        self._context, self._controller = context, context.controller
         self._logs = context.get(Stage).logs
         self._typed: WeakKeyDictionary[Session, tuple[int, Position]] = WeakKeyDictionary()
         """For each whiteboard that the user has set up, the number of events of the setup, and its position."""

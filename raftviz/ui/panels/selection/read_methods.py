@@ -30,7 +30,7 @@ class ReadMethods(QWidget):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._controller = context.session
+        self._controller = context.controller
         self.buttons = {method.value: WrappingButton(_TITLES[method.value]) for method in READS}
         for method, button in self.buttons.items():
             button.setCheckable(True)

@@ -7,7 +7,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import ElidedLabel
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 class LessonBar(QFrame):

@@ -14,11 +14,11 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.history import Moment
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import Block, Prose, Solution, Task
-from raftviz.teaching.lessons.highlights import named_servers
-from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, pointers_in
-from raftviz.teaching.lessons.questions import Question
-from raftviz.teaching.lessons.source import LessonText
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.markup.pointer_marks import POINTER, pointers_in
+from raftviz.teaching.lessons.model.blocks import Block, Prose, Solution, Task
+from raftviz.teaching.lessons.model.highlights import named_servers
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, WindowStudent
 from raftviz.ui.shell.main_window import MainWindow
 

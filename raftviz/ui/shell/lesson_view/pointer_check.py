@@ -17,19 +17,19 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault, PointerWarning
 from raftviz.teaching.lessons.authoring.reworded_quotes import quotes_reworded_text
-from raftviz.teaching.lessons.blocks import ProofLine
-from raftviz.teaching.lessons.highlights import named_servers
-from raftviz.teaching.lessons.model import LessonStep
-from raftviz.teaching.lessons.parsing.pointer_marks import FACT, pointers_in
-from raftviz.teaching.lessons.pointers import TextPointer, read_pointer
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.markup.pointer_marks import FACT, pointers_in
+from raftviz.teaching.lessons.model.blocks import ProofLine
+from raftviz.teaching.lessons.model.highlights import named_servers
+from raftviz.teaching.lessons.model.lesson import LessonStep
+from raftviz.teaching.lessons.model.pointers import TextPointer, read_pointer
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.base.widgets.markdown import pointers_in_html
 from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
-from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
+from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
 
 _LAYOUT_ROUNDS = 3
 

@@ -18,10 +18,10 @@ from raftviz.core.session.playback import LONGEST_TICK_S
 from raftviz.core.sim.units import US_PER_S, ms
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import WAITING_US
-from raftviz.teaching.lessons.blocks import PlayedAction, Solution
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.blocks import PlayedAction, Solution
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stories.player import StoryPlayer
 

@@ -7,8 +7,8 @@ leaves so little of the stage that no room is reserved for it.
 
 from collections.abc import Iterable
 
-from raftviz.teaching.lessons.model import Lesson, LessonStep
-from raftviz.teaching.lessons.step_needs import mentions_timeline, panels_of
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.step_needs import mentions_timeline, panels_of
 
 _PAGES = frozenset({"try-a-setting", "election-timeouts", "futures", "rules", "guides", "legend"})
 _ROWS = frozenset({"timeline", "state-machines", "clients", "plots"})

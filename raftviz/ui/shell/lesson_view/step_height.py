@@ -12,14 +12,14 @@ import attrs
 from raftviz.core.sim.decisions.decision import BY_INDEX
 from raftviz.system.generators import result_of
 from raftviz.system.wide_text import is_wide
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
-from raftviz.teaching.lessons.pointing import PointQuestion
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.blocks import Block, Bugfix, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.pointing import PointQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.step_needs import panels_of
 from raftviz.teaching.lessons.running.solution_walk import solving_lesson
-from raftviz.teaching.lessons.step_needs import panels_of
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.shell.lesson_view import sizes
 
@@ -43,7 +43,7 @@ _MARKUP = re.compile(r"\]\([^)]*\)|[\[*`]")
 _ITEM = re.compile(r"\n(?=\s*(?:[-*|]|\d+\.)\s)")
 
 
-def find_long_steps(lesson: model.Lesson) -> list[LessonFault]:
+def find_long_steps(lesson: Lesson) -> list[LessonFault]:
     """Return a warning for each step whose text does not fit above its first task or question."""
     return [
         LessonFault(
@@ -56,7 +56,7 @@ def find_long_steps(lesson: model.Lesson) -> list[LessonFault]:
     ]
 
 
-def _posed_steps(lesson: model.Lesson) -> Sequence[model.LessonStep]:
+def _posed_steps(lesson: Lesson) -> Sequence[LessonStep]:
     """Return the steps with the texts and answers that their decisions have in the run of the solutions."""
     if not any(step.all(DecisionQuestion) for step in lesson.steps):
         return lesson.steps
@@ -68,7 +68,7 @@ def _posed_steps(lesson: model.Lesson) -> Sequence[model.LessonStep]:
     ]
 
 
-def page_height(lesson: model.Lesson, step: model.LessonStep) -> int:
+def page_height(lesson: Lesson, step: LessonStep) -> int:
     """Return the height in pixels that the window has for the text of a step."""
     shown = sizes.shown_panels(lesson, step, panels_of(step))
     below_text = set(shown) - sizes.panels_below_stage(lesson)
@@ -76,7 +76,7 @@ def page_height(lesson: model.Lesson, step: model.LessonStep) -> int:
     return WINDOW[1] - _AROUND_PAGE[1] - taken
 
 
-def opening_height(lesson: model.Lesson, step: model.LessonStep) -> int:
+def opening_height(lesson: Lesson, step: LessonStep) -> int:
     """Return the height in pixels down to the end of the first task or question, or 0."""
     width, height = sizes.text_column_width(lesson, WINDOW[0]) - _AROUND_PAGE[0], 0
     for at, block in enumerate(step.blocks):

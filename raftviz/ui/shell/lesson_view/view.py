@@ -5,14 +5,14 @@ from PySide6.QtWidgets import QBoxLayout
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import Picked
-from raftviz.teaching.lessons import step_needs
-from raftviz.teaching.lessons.hidden_variants import is_bug_hunt
+from raftviz.teaching.lessons.model import step_needs
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running import attention
+from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 class LessonView(QObject):
@@ -34,7 +34,7 @@ class LessonView(QObject):
         top.insertWidget(0, self.bar)
         self._lessons.changed.connect(self._show_step)
         self._lessons.active.view.directed.connect(self._reset_outlines)
-        controller = context.session
+        controller = context.controller
         controller.branch_opened.connect(self._omit_branch)
         for signal in (
             self._lessons.changed,
@@ -62,7 +62,7 @@ class LessonView(QObject):
         self.bar.setVisible(shown)
         window.stage.set_in_lesson(in_lesson=shown)
         window.timeline.shows_bookmarks = window.play_bar.slider.shows_bookmarks = not shown
-        window.timeline.show_moment(window.context.session.session.moment)
+        window.timeline.show_moment(window.context.controller.session.moment)
         window.stage.set_quiet(quiet=shown)
         window.place_caption()
         self._lessons.active.view.set_focused(focused=shown)
@@ -71,7 +71,7 @@ class LessonView(QObject):
     def _follow_run(self) -> None:
         """Show the play bar only where the lesson needs it."""
         run, window = self._lessons.run, self._window
-        controller, is_idle = window.context.session, False
+        controller, is_idle = window.context.controller, False
         if run is not None and run.session is controller.session and not run.is_slide:
             is_idle = self.is_shown and not attention.needs_play_bar(run)
             self._follow_scene(run)
@@ -87,7 +87,7 @@ class LessonView(QObject):
         run, view, stage = self._lessons.run, self._lessons.active.view, self._window.stage
         outlined = view.marked
         if outlined and self.is_shown and run and view.watch:
-            is_away = run.session is not self._window.context.session.session
+            is_away = run.session is not self._window.context.controller.session
             outlined = frozenset(
                 () if is_away else attention.named_marks(run, view.watch, outlined)
             )
@@ -123,4 +123,4 @@ class LessonView(QObject):
 
     def _omit_branch(self) -> None:
         if self.is_shown:
-            self._window.context.session.show_status("")
+            self._window.context.controller.show_status("")

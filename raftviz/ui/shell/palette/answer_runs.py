@@ -49,9 +49,9 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
     file = PurePosixPath(link.file)
     changes = (link.place,) if file.suffix == ".md" else ()
     if not detours and (obstacle := why_verdict_waits(context, changes)):
-        context.session.show_status(obstacle)
+        context.controller.show_status(obstacle)
     elif not detours and context.arrangement.situation.is_slide:
-        context.session.show_status(NO_CLUSTER)
+        context.controller.show_status(NO_CLUSTER)
     elif file.suffix == ".story":
         name = file.stem.partition("-")[2]
         sliders = typical_study(name)
@@ -112,7 +112,7 @@ def _play_on_slide(context: AppContext, detours: Detours, title: str, result: St
     run.seek(study.start_us)
     detours.pause_for_choice()
     detours.show(run, title, f"{result.headline} ({study.positions_text(result.positions)}).")
-    context.session.play()
+    context.controller.play()
 
 
 def _show_sliders(

@@ -16,7 +16,7 @@ from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
 from raftviz.core.session.edits import next_bookmark
 from raftviz.files.scenario_files import read_text
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lookup import articles
 from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -33,7 +33,7 @@ from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 def command_article(command: WindowCommand) -> Article:
@@ -43,7 +43,7 @@ def command_article(command: WindowCommand) -> Article:
 
 def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[str, WindowCommand]:
     """Return the commands by their ids, with one for each action of the selected thing and each slide of a talk."""
-    found, controller = {command.id: command for command in commands}, context.session
+    found, controller = {command.id: command for command in commands}, context.controller
     for offer in leaves(controller.offers):
         if (command := found.get(offer.id)) and controller.offer(offer.id) is offer:
             names = offer.label, command.title, *command.formerly
@@ -64,7 +64,7 @@ def _slide_command(slide: WhatIfOffer) -> WindowCommand:
 
 
 def _take(offer: Offer, context: AppContext) -> None:
-    context.session.take(offer)
+    context.controller.take(offer)
 
 
 def pasted_logs(typed: str) -> list[Article]:
@@ -127,7 +127,7 @@ def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None
 
 def _skip_preparation(context: AppContext) -> None:
     """If a scenario plays from its start, continue at its first bookmark."""
-    controller = context.session
+    controller = context.controller
     if controller.session.playback.playing and (bookmark := next_bookmark(controller.session)):
         controller.seek(bookmark.time_us)
         controller.play()
@@ -145,7 +145,7 @@ def open_article(context: AppContext, article: Article) -> None:
     """Run a command, or show a text at its place."""
     match article.kind:
         case "Command" if obstacle := obstacle_of(context.actions[article.target]):
-            context.session.show_status(obstacle)
+            context.controller.show_status(obstacle)
         case "Command":
             context.preferences.add_recent_command(article.target)
             context.actions[article.target].trigger()

@@ -17,7 +17,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 NO_CLUSTER = "“{}” needs a slide with a cluster."
 NO_CHANGE = "“{}” changes nothing that the screen shows now."
@@ -44,9 +44,9 @@ class CommandFeedback(QObject):
         self._is_listening = False
         """Whether a status message answers the teacher. It can come later, for example from a dialog."""
         self._has_answered = False
-        context.session.said.connect(self._repeat_status)
+        context.controller.said.connect(self._repeat_status)
         context.arrangement.page_refused.connect(self._explain_page)
-        for moved_on in (self._plans.slide_shown, context.session.time_advanced):
+        for moved_on in (self._plans.slide_shown, context.controller.time_advanced):
             moved_on.connect(self._stop_listening)
         context.get(LessonController).audience.changed.connect(self._watch_console)
 
@@ -62,7 +62,7 @@ class CommandFeedback(QObject):
         if show and command.group in _CLUSTER_GROUPS and not show.shows_cluster:
             self._say(NO_CLUSTER, command.title)
         elif obstacle := obstacle_of(self._context.actions[command.id]):
-            self._context.session.show_status(obstacle)
+            self._context.controller.show_status(obstacle)
         elif is_watched:
             self._run_visibly(command)
         else:
@@ -89,7 +89,7 @@ class CommandFeedback(QObject):
         """Return the pictures of all open windows, and whether they are about to move."""
         windows = (window for window in QApplication.topLevelWidgets() if window.isVisible())
         pictures = {window: window.grab().toImage() for window in windows}
-        return pictures, self._context.session.session.playback.playing
+        return pictures, self._context.controller.session.playback.playing
 
     def _say(self, sentence: str, title: str) -> None:
         self._has_answered = True

@@ -7,7 +7,7 @@ from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _SCALE = 1.5
 """The buttons are as large as the sentence above them."""
@@ -43,8 +43,8 @@ class DemoBar(FlowRow):
             self._plans.changed,
             self._plans.slide_shown,
             self._lessons.changed,
-            context.session.playback_changed,
-            context.session.session_changed,
+            context.controller.playback_changed,
+            context.controller.session_changed,
             actions["whiteboard"].changed,
         ):
             signal.connect(self._follow)
@@ -53,7 +53,11 @@ class DemoBar(FlowRow):
 
     @guarded
     def _follow(self, *_: object) -> None:
-        plans, actions, session = self._plans, self._context.actions, self._context.session.session
+        plans, actions, session = (
+            self._plans,
+            self._context.actions,
+            self._context.controller.session,
+        )
         self.setVisible(plans.is_presenting and plans.show is None and self._lessons.run is None)
         if self.isHidden():
             return

@@ -17,7 +17,7 @@ from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotl
 from raftviz.ui.shell.presenter.stray_keys import StrayKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.classes.console import Console
@@ -70,11 +70,11 @@ class PresenterMode(QObject):
         """The name of the screen that the teacher has chosen as the projector."""
         self._own_theme = PROJECTOR
         self._shown_class: object = None
-        session = window.context.session
+        controller = window.context.controller
         self._moved_s = -inf
-        session.playback_changed.connect(self._note_movement)
+        controller.playback_changed.connect(self._note_movement)
         self._plans.slide_shown.connect(self._note_movement)
-        for signal in (session.state_changed, session.time_advanced, self._lessons.changed):
+        for signal in (controller.state_changed, controller.time_advanced, self._lessons.changed):
             signal.connect(self.update_note)
         self._plans.changed.connect(self.update_note)
         application = QGuiApplication.instance()
@@ -88,7 +88,7 @@ class PresenterMode(QObject):
         A slide shows the answer only after a rest, because a teacher who skips ahead presses once too often.
         Without slides, time cannot pass the question, because the events would answer it.
         """
-        controller, show, run = self._window.context.session, self._plans.show, self._lessons.run
+        controller, show, run = self._window.context.controller, self._plans.show, self._lessons.run
         is_asking = run is not None and run.current.question is not None
         said = self.prompt.text
         self.prompt.hide()
@@ -116,11 +116,11 @@ class PresenterMode(QObject):
         self.prompt.show_on(self.console or self._window, text)
 
     def _note_movement(self) -> None:
-        self._moved_s = self._window.context.session.clock()
+        self._moved_s = self._window.context.controller.clock()
 
     def back(self) -> None:
         """Go to the previous important event, or to the previous slide."""
-        controller = self._window.context.session
+        controller = self._window.context.controller
         session = controller.session
         self.prompt.hide()
         if (show := self._plans.show) is not None:
@@ -162,7 +162,7 @@ class PresenterMode(QObject):
     def _begin(self) -> None:
         window, plans = self._window, self._plans
         if plans.show is not None:  # The class begins with its slide.
-            window.context.session.comparing.stop()
+            window.context.controller.comparing.stop()
         self._before = window.windowState(), window.normalGeometry()
         self._own_theme = window.theme
         self.showing = plans.is_presenting = True

@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import set_html, set_plain
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -105,7 +105,7 @@ class Spotlight(Overlay):
 
     def bright_area(self) -> QPainterPath:
         """Return the area of the selected server. If no selected server is visible, return everything."""
-        server = self._window.context.session.selected_server
+        server = self._window.context.controller.selected_server
         overlays = self._window.stage.findChildren(Overlay)
         covers = [overlay for overlay in overlays if overlay is not self and overlay.isVisible()]
         path = self._card_in(covers[-1], server) if covers else self._circle_on_ring(server)
@@ -175,7 +175,7 @@ class SpeakerNotes(QLabel):
         self.raise_()
 
     def _of_bookmark(self) -> str:
-        session = self._window.context.session.session
+        session = self._window.context.controller.session
         passed = [
             mark
             for mark in bookmarks_on(session, session.branch)

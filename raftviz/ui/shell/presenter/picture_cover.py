@@ -20,7 +20,7 @@ class PictureCover(Overlay):
 
     def __init__(self, context: AppContext, over: QWidget, *, is_projected: bool) -> None:
         super().__init__(over)
-        self._plans, self._session = context.get(ClassPlans), context.session
+        self._plans, self._controller = context.get(ClassPlans), context.controller
         assert self._plans.show is not None
         self._show = show = self._plans.show
         self._is_projected, self._is_wanted = is_projected, False
@@ -30,10 +30,10 @@ class PictureCover(Overlay):
         for signal in (show.changed, self._plans.changed):
             signal.connect(self._follow)
         if not is_projected:  # A teacher who works with the cluster must see it.
-            session, adding = self._session, context.actions["add-slide"]
-            for used in (session.session_changed, session.edited, adding.triggered):
+            controller, adding = self._controller, context.actions["add-slide"]
+            for used in (controller.session_changed, controller.edited, adding.triggered):
                 used.connect(self._uncover)
-            session.playback_changed.connect(self._uncover_playback)
+            controller.playback_changed.connect(self._uncover_playback)
             context.before_showing_panel.append(self._uncover)
             show.ended.connect(lambda: context.before_showing_panel.remove(self._uncover))
         show.ended.connect(self.hide)
@@ -52,7 +52,7 @@ class PictureCover(Overlay):
         self.hide()
 
     def _uncover_playback(self) -> None:
-        if self._session.session.playback.playing:
+        if self._controller.session.playback.playing:
             self._uncover()
 
     @guarded

@@ -8,7 +8,7 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 class ProjectedBar(WhatIfBar):
@@ -32,7 +32,7 @@ class ProjectedBar(WhatIfBar):
         window.places.add_footer(self)
         self._follow_text()
         self._watch_sides()
-        context.session.comparing.changed.connect(self._watch_sides)
+        context.controller.comparing.changed.connect(self._watch_sides)
         self._audience.slide_text_changed.connect(self._follow_text)
         show.detours.refused.connect(self._show_status)
         self._plans.changed.connect(self._end_choice)
@@ -44,7 +44,7 @@ class ProjectedBar(WhatIfBar):
             self.choices_changed,
         ):
             signal.connect(self._show_if_needed)
-        context.session.said.connect(self._say)
+        context.controller.said.connect(self._say)
         show.ended.connect(self.hide)
         show.ended.connect(self.deleteLater)
 

@@ -18,7 +18,7 @@ from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.shell.presenter.overlays import TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _WIDTH, _HEIGHT = 1280, 720
 """On a larger screen, everything grows, because the wall of the hall has the same size."""
@@ -30,7 +30,7 @@ class SlideLayout(QObject):
     def __init__(self, window: WindowParts, title_card: TitleCard) -> None:
         super().__init__(window)
         self._window, self._title_card = window, title_card
-        self._controller = controller = window.context.session
+        self._controller = controller = window.context.controller
         self._plans = plans = window.context.get(ClassPlans)
         self._lessons = window.context.get(LessonController)
         self._caption = ""

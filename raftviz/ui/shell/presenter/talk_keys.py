@@ -22,7 +22,7 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.classes.slide_show import SlideShow
-    from raftviz.ui.teaching.lessons.step_sliders import StepSliders
+    from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 
 RUNNING = "The presentation is already running."
 SLIDER_AT_END = "The slider is at its end. Press again to leave it."

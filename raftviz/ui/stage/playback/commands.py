@@ -40,17 +40,17 @@ def _go_to(context: AppContext, *, kind: str, back: bool) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "play", "Play or pause", "Time", ("Space",), "Start or pause the simulation.",
-        lambda c: c.session.toggle(),
+        lambda c: c.controller.toggle(),
     ),
     WindowCommand(
         "step", "Next event", "Time", ("Alt+Shift+Right",),
         "Go to the next event. On the whiteboard, go to the next message.",
-        lambda c: c.session.step(),
+        lambda c: c.controller.step(),
     ),
     WindowCommand(
         "step-back", "Previous event", "Time", ("Alt+Shift+Left",),
         "Go back by one event. On the whiteboard, go back by one message.",
-        lambda c: c.session.step_back(),
+        lambda c: c.controller.step_back(),
     ),
     WindowCommand(
         "step-notable", "Next important event", "Time", ("Shift+Right",),
@@ -68,13 +68,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "step-by", "Step forward", "Time", ("Right", "Ctrl+Right"),
         "Go to the next event that changes more than a timer. On the whiteboard, go to the end of the next move.",
-        lambda c: c.session.step_whole(),
+        lambda c: c.controller.step_whole(),
         formerly=("Next visible change", "Next event of the chosen kind"),
     ),
     WindowCommand(
         "step-back-by", "Step back", "Time", ("Left", "Ctrl+Left"),
         "Go back to the previous event that changes more than a timer. On the whiteboard, go back by one move.",
-        lambda c: c.session.step_whole(back=True),
+        lambda c: c.controller.step_whole(back=True),
         formerly=("Previous visible change", "Previous event of the chosen kind"),
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
@@ -93,25 +93,25 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "home", "Go to the start", "Time", ("Home",), "Go to the start of the simulation.",
-        lambda c: c.session.home(), formerly=("To the beginning",),
+        lambda c: c.controller.home(), formerly=("To the beginning",),
     ),
     WindowCommand(
         "end", "Go to the end", "Time", ("End",),
         "Go to the last event that has been simulated so far.",
-        lambda c: c.session.end(), formerly=("To the end",),
+        lambda c: c.controller.end(), formerly=("To the end",),
     ),
     WindowCommand(
         "auto-speed", "Auto speed", "Time", ("Shift+Space",),
         "Play elections, commits, failures and your actions slowly, and everything else "
         "fast.",
-        lambda c: c.session.set_speed(None),
+        lambda c: c.controller.set_speed(None),
     ),
     WindowCommand(
         "slower", "Slower", "Time", ("[",), "Play the simulation more slowly.",
-        lambda c: c.session.change_speed(-1),
+        lambda c: c.controller.change_speed(-1),
     ),
     WindowCommand(
         "faster", "Faster", "Time", ("]",), "Play the simulation faster.",
-        lambda c: c.session.change_speed(1),
+        lambda c: c.controller.change_speed(1),
     ),
 )  # fmt: skip

@@ -24,7 +24,7 @@ class Navigation(QObject):
         super().__init__(context.window)
         self.last_condition = ""
         self._context = context
-        self._controller = context.session
+        self._controller = context.controller
 
     # Start a search
 

@@ -44,12 +44,12 @@ class PlayBar(QFrame):
             button.setIconSize(_ICON_SIZE)
         play.setProperty("primary", "true")
         play.setFixedSize(_PLAY_SIZE)
-        self.slider = TimeSlider(context.session)
+        self.slider = TimeSlider(context.controller)
         self.time = state_buttons.TimeButton(actions[id_] for id_ in _TIME_MENU)
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
-        self.speed = state_buttons.SpeedButton(context.session.set_speed)
-        context.session.speed_changed.connect(self.speed.show_playback)
+        self.speed = state_buttons.SpeedButton(context.controller.set_speed)
+        context.controller.speed_changed.connect(self.speed.show_playback)
         tip = "Open or close the timeline, the clients, the state machines and the plots."
         self.drawer = tool_button("Timeline ▴", tip=tip, name="Timeline")
         self.drawer.setObjectName("drawer")
@@ -112,7 +112,7 @@ class PlayBar(QFrame):
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
         optional: list[QToolButton] = [self.drawer, self.speed]
-        if self._context.session.session.staging.permissions.is_strict:
+        if self._context.controller.session.staging.permissions.is_strict:
             self.time.hide()  # Such a challenge counts the moves in its own list.
         else:
             optional.insert(0, self.time)

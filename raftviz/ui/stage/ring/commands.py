@@ -19,7 +19,7 @@ from raftviz.ui.stage.ring.requests import RequestController
 
 
 def _moment(context: AppContext) -> Moment:
-    return context.session.session.moment
+    return context.controller.session.moment
 
 
 def action_command(
@@ -39,12 +39,12 @@ def action_command(
     id_, title, group = names
 
     def find(context: AppContext) -> Offer | None:
-        if unselected is None or context.session.selected_server is not None:
-            return context.session.offer(id_)
-        return offer_of(context.session.acting_moment, (id_, title, title), unselected)
+        if unselected is None or context.controller.selected_server is not None:
+            return context.controller.offer(id_)
+        return offer_of(context.controller.acting_moment, (id_, title, title), unselected)
 
     def run(context: AppContext) -> None:
-        controller, offer = context.session, find(context)
+        controller, offer = context.controller, find(context)
         if offer and offer.is_group:
             menu = offer_menu(offer.choices, controller.take, context.window)
             menu.popup(QCursor.pos())
@@ -58,7 +58,7 @@ def action_command(
         return offer is not None and not offer.obstacle
 
     def says(context: AppContext) -> str:
-        offer = context.session.offer(id_)
+        offer = context.controller.offer(id_)
         return offer.title if offer and not offer.is_group else title
 
     keys, fields = (key,) if key else (), {"says": says, **fields}
@@ -72,15 +72,15 @@ def naming_server(text: str, otherwise: str) -> Says:
     """
 
     def says(context: AppContext) -> str:
-        server = context.session.selected_server
-        return otherwise if server is None else text.format(context.session.naming.name(server))
+        server = context.controller.selected_server
+        return otherwise if server is None else text.format(context.controller.naming.name(server))
 
     return says
 
 
 @requires("The cluster has only one server.")
 def _has_links(context: AppContext) -> bool:
-    return len(context.session.session.moment.servers) > 1
+    return len(context.controller.session.moment.servers) > 1
 
 
 def _enabled_variants(context: AppContext) -> tuple[str, ...]:
@@ -89,7 +89,7 @@ def _enabled_variants(context: AppContext) -> tuple[str, ...]:
 
 def _disable_variants(context: AppContext) -> None:
     for variant in _enabled_variants(context):
-        context.session.dispatch(acts.DisableVariant(variant))
+        context.controller.dispatch(acts.DisableVariant(variant))
 
 
 def _has_regular_requests(context: AppContext) -> bool:
@@ -98,12 +98,14 @@ def _has_regular_requests(context: AppContext) -> bool:
 
 def _toggle_requests(context: AppContext) -> None:
     """Start or stop the regular requests of a client."""
-    context.session.dispatch(acts.SetRequests(0 if _has_regular_requests(context) else REQUESTS_US))
+    context.controller.dispatch(
+        acts.SetRequests(0 if _has_regular_requests(context) else REQUESTS_US)
+    )
 
 
 @requires("This challenge does not allow reads.")
 def _may_read(context: AppContext) -> bool:
-    return READ not in context.session.acting_moment.permissions.forbidden
+    return READ not in context.controller.acting_moment.permissions.forbidden
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
@@ -269,8 +271,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
 
 def _snapshot_text(context: AppContext) -> str:
     leader = leader_of(_moment(context).state.hosts)
-    server = context.session.selected_server or (leader and leader.id)
-    return "Take a snapshot" + (f" on {context.session.naming.name(server)}" if server else "")
+    server = context.controller.selected_server or (leader and leader.id)
+    return "Take a snapshot" + (f" on {context.controller.naming.name(server)}" if server else "")
 
 
 DISK_COMMANDS: tuple[WindowCommand, ...] = (
@@ -334,12 +336,12 @@ MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "next-message", "Select the next message", "Message", ("M",),
         "Select the next message in flight, in the order in which the messages were sent.",
-        lambda c: c.session.select_next_message(),
+        lambda c: c.controller.select_next_message(),
     ),
     WindowCommand(
         "last-message", "Select the previous message", "Message", ("Shift+M",),
         "Select the previous message in flight, in the order in which the messages were sent.",
-        lambda c: c.session.select_next_message(-1),
+        lambda c: c.controller.select_next_message(-1),
     ),
     action_command(
         acts.Drop, ("drop", "Drop", "Message"), "D",

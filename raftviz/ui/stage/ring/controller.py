@@ -21,9 +21,9 @@ class ClusterController:
     def connect_canvas(self, canvas: ClusterCanvas) -> None:
         """Connect a cluster diagram, so that the user's actions in the diagram change the simulation."""
         self._canvases.append(canvas)
-        connect_pointer(self._context.session, canvas)
+        connect_pointer(self._context.controller, canvas)
         canvas.planner.toggled.connect(lambda: self._planning_changed(canvas.planner))
-        self._context.session.comparing.changed.connect(canvas.planner.stop)
+        self._context.controller.comparing.changed.connect(canvas.planner.stop)
 
     def _planning_changed(self, planner: PartitionPlanner) -> None:
         if planner.is_active:
@@ -34,7 +34,7 @@ class ClusterController:
     @property
     def _canvas(self) -> ClusterCanvas:
         """The diagram of the current branch. While two branches are compared, each has a diagram."""
-        branch = self._context.session.session.branch
+        branch = self._context.controller.session.branch
         # If an author hides the ring, only the stage around it is visible.
         window = self._context.window
         shown = [
@@ -77,11 +77,11 @@ class ClusterController:
 
     def ask_action(self) -> None:
         """Open the dialog in which the user types an action, and perform this action."""
-        session = self._context.session
-        history = session.session.history
+        controller = self._context.controller
+        history = controller.session.history
         machine = history.settings.options.machine
         prompt = ActPrompt(
-            len(session.session.moment.servers), machine, self._context.window, session.naming
+            len(controller.session.moment.servers), machine, self._context.window, controller.naming
         )
-        prompt.act_wanted.connect(session.dispatch)
+        prompt.act_wanted.connect(controller.dispatch)
         self._context.open_dialog(prompt)

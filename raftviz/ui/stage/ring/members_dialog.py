@@ -107,7 +107,7 @@ def _leaders_refusal(moment: Moment) -> str:
 
 def ask_members(context: AppContext) -> None:
     """Let the user choose the voters, or say why the leader cannot begin a change now."""
-    controller = context.session
+    controller = context.controller
     if controller.session.is_on_whiteboard:
         controller.finish_move()
     if refusal := _leaders_refusal(controller.session.moment):

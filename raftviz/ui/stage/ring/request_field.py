@@ -51,7 +51,7 @@ class RequestField(QFrame):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
-        self._window, self._session = context.window, context.session
+        self._window, self._controller = context.window, context.controller
         self._action = context.actions["type-request"]
         self._has_chosen = False
         self.setProperty("card", "true")
@@ -83,14 +83,14 @@ class RequestField(QFrame):
         self.line.returnPressed.connect(self._send)
         self.line.textEdited.connect(lambda: self._show_error(""))
         self.servers.idClicked.connect(self._choose)
-        self._session.state_changed.connect(self._update)
-        self._session.selection_changed.connect(self.follow_selection)
+        self._controller.state_changed.connect(self._update)
+        self._controller.selection_changed.connect(self.follow_selection)
         self._window.installEventFilter(self)
         self.hide()
 
     @property
     def _moment(self) -> Moment:
-        return self._session.session.moment
+        return self._controller.session.moment
 
     @property
     def target(self) -> int | None:
@@ -112,9 +112,9 @@ class RequestField(QFrame):
                 button.setSizePolicy(self.line.sizePolicy())
                 self.servers.addButton(button, server)
                 self._grid.addWidget(button, *divmod(place, _COLUMNS))
-            target = suggested_target(self._moment, self._session.selected_server)
+            target = suggested_target(self._moment, self._controller.selected_server)
             self.servers.button(target).setChecked(True)
-            self._has_chosen = target == self._session.selected_server
+            self._has_chosen = target == self._controller.selected_server
         self.line.setText(suggestion)
         self.line.setPlaceholderText(suggestion)
         self.line.selectAll()
@@ -136,7 +136,7 @@ class RequestField(QFrame):
         """Choose the selected server, and let the user continue to type."""
         if self.isHidden():
             return
-        if (server := self._session.selected_server) is not None:
+        if (server := self._controller.selected_server) is not None:
             self._choose(server)
         self.line.setFocus()
         if not self.line.isModified():

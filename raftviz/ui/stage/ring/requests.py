@@ -24,10 +24,10 @@ class RequestController(QObject):
 
     def __init__(self, context: AppContext, canvas: ClusterCanvas) -> None:
         super().__init__(context.window)
-        self._context, self._session, self._canvas = context, context.session, canvas
+        self._context, self._controller, self._canvas = context, context.controller, canvas
         self.field: RequestField | None = None
         self._sent = 0
-        self._session.session_changed.connect(self._forget)
+        self._controller.session_changed.connect(self._forget)
         context.actions["whiteboard"].triggered.connect(
             self._close
         )  # Other panels would cover the field.
@@ -38,7 +38,7 @@ class RequestController(QObject):
 
     @property
     def _suggestion(self) -> str:
-        session, number = self._session.session, self._sent + 1
+        session, number = self._controller.session, self._sent + 1
         machine = session.history.settings.options.machine
         if machine == "seats":
             return next_command(session.moment.state, machine)
@@ -51,11 +51,11 @@ class RequestController(QObject):
         """
         request = Request(self._suggestion, server)
         self._sent += 1
-        self._session.dispatch(request)
+        self._controller.dispatch(request)
 
     def choose_read(self) -> None:
         """Read from the selected server. If none is selected, open a menu of the servers."""
-        controller = self._session
+        controller = self._controller
         if offer := controller.offer("read-from"):
             controller.take(offer)
             return
@@ -97,4 +97,4 @@ class RequestController(QObject):
     def _send(self, request: Request, is_server_chosen: bool) -> None:  # noqa: FBT001 - from a signal
         self._close()
         self._sent += 1
-        self._session.dispatch(request, is_server_chosen=is_server_chosen)
+        self._controller.dispatch(request, is_server_chosen=is_server_chosen)

@@ -52,7 +52,7 @@ from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.page_choice import PageChoice, page_beside, save_page
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
 from raftviz.ui.teaching.classes.step_preview import StepPreview
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _KINDS = f"Assignments and class plans (*{ENDING})"
 _NEW = ClassPlan("Homework", (), is_page=True)
@@ -385,7 +385,7 @@ class AssignmentDialog(Dialog):
 
         def close() -> None:
             self.accept()
-            self._context.session.show_saved_file(page_beside(path))
+            self._context.controller.show_saved_file(page_beside(path))
             self.saved.emit(path)
 
         where = "in a browser or in raftviz" if assignment.is_page else "in raftviz"

@@ -5,7 +5,7 @@ from pathlib import Path
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 @requires("Finish or close your homework first. A slide could reveal its answers.")

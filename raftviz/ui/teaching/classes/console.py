@@ -5,10 +5,10 @@ from PySide6.QtGui import QCloseEvent, QPixmap, QResizeEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.blocks import Notes
-from raftviz.teaching.lessons.parsing.markdown import without_markup
-from raftviz.teaching.lessons.pointing import lettered_choices
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.blocks import Notes
+from raftviz.teaching.lessons.model.pointing import lettered_choices
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
@@ -22,8 +22,8 @@ from raftviz.ui.teaching.classes.console_stage import ACTIONS, ConsoleStage
 from raftviz.ui.teaching.classes.picture_view import PictureView
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
-from raftviz.ui.teaching.lessons.cards import StepCard, linked_label
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.cards.boxes import StepCard, linked_label
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 
 _COMMANDS = (
@@ -133,14 +133,14 @@ class Console(QWidget):
             show.detours.changed,
             show.wrong_answer.changed,
             self.bar.choices_changed,
-            context.session.playback_changed,
+            context.controller.playback_changed,
         )
         for signal in self._signals:
             signal.connect(self.refresh)
-        context.session.explained_moment_changed.connect(self._show_sentence)
+        context.controller.explained_moment_changed.connect(self._show_sentence)
         lessons.audience.slide_text_changed.connect(self._show_sentence)
         plans.slide_shown.connect(self.status.clear)
-        for said in (context.session.said, show.detours.refused):
+        for said in (context.controller.said, show.detours.refused):
             said.connect(self.status.setText)
 
     @guarded
@@ -182,9 +182,9 @@ class Console(QWidget):
     def _show_sentence(self) -> None:
         """Repeat the sentence of the slide, because the teacher faces the class."""
         text = self._lessons.audience.slide_text
-        sentence = str(self._context.session.caption) or (text.sentence if text else "")
+        sentence = str(self._context.controller.caption) or (text.sentence if text else "")
         if self._show.detours.current:
-            sentence = self._context.session.point.headline.sentence
+            sentence = self._context.controller.point.headline.sentence
         self.sentence.setText(sentence)
         self.sentence.setVisible(bool(sentence) and not self._show.is_only_title)
 
@@ -217,7 +217,7 @@ class Console(QWidget):
 
     @guarded
     def _copy_projector(self) -> None:
-        if not self._context.session.session.playback.playing:
+        if not self._context.controller.session.playback.playing:
             self._picture.setPixmap(self._fitted(self._context.window.grab()))
 
     def _show_answer(self) -> None:

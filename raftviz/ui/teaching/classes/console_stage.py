@@ -23,7 +23,7 @@ class ConsoleStage(QWidget):
 
     def __init__(self, context: AppContext, theme: Theme) -> None:
         super().__init__()
-        self._context, controller = context, context.session
+        self._context, controller = context, context.controller
         self.stage = stage = Stage()
         stage.rests_slowly = context.get(Stage).rests_slowly
         stage.set_theme(theme)
@@ -47,24 +47,24 @@ class ConsoleStage(QWidget):
 
     @guarded
     def _show_playback(self) -> None:
-        is_playing = self._context.session.session.playback.playing
+        is_playing = self._context.controller.session.playback.playing
         self.stage.set_playing(playing=is_playing)
 
     @guarded
     def _show_subject(self) -> None:
-        self.stage.set_subject(self._context.session.point.subject)
+        self.stage.set_subject(self._context.controller.point.subject)
 
     @guarded
     def _show_question(self) -> None:
-        self.stage.set_question(self._context.session.stage_question)
+        self.stage.set_question(self._context.controller.stage_question)
 
     @guarded
     def _show_time(self) -> None:
-        self.stage.show_moment(self._context.session.session.moment)
+        self.stage.show_moment(self._context.controller.session.moment)
 
     @guarded
     def _show_state(self) -> None:
-        controller = self._context.session
+        controller = self._context.controller
         session = controller.session
         self.stage.set_violations(session.violations)
         self.stage.set_selected(controller.selected)

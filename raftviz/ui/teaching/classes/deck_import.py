@@ -60,6 +60,6 @@ def add_decks(context: AppContext, names: Sequence[str]) -> None:
         "Reading the pages …",
         reading(),
         done=add,
-        failed=lambda error: context.session.show_open_failure(f"No slide was added: {error}."),
+        failed=lambda error: context.controller.show_open_failure(f"No slide was added: {error}."),
         failures=(SlideError,),
     )

@@ -44,7 +44,7 @@ def _with_slides(
             try:
                 shown = with_example_test(slide)
                 if prepared := (yield from show.cache.fresh(shown)):
-                    prepared.session.spoilers.level = context.session.level
+                    prepared.session.spoilers.level = context.controller.level
                 picture = (
                     slide.picture and SlidePicture.find(slide.picture, plans.folder).exported()
                 )
@@ -59,7 +59,7 @@ def _with_slides(
         "Reading the slides …",
         working(),
         done=lambda: done(plan.title),
-        failed=lambda error: context.session.show_status(as_sentence(str(error))),
+        failed=lambda error: context.controller.show_status(as_sentence(str(error))),
         failures=(SlideError,),
     )
 
@@ -94,7 +94,9 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
             is_logs_only = dialog.selectedNameFilter() == _KINDS[1]
             chosen = [page.without_ring for page in pages] if is_logs_only else pages
             export = StopsExport(chosen, path, chosen_theme(context), title)
-            run_export(context, "PDF file", export, lambda: context.session.show_saved_file(path))
+            run_export(
+                context, "PDF file", export, lambda: context.controller.show_saved_file(path)
+            )
 
         has_images = any(page.image for page in pages)
         if has_images or any(page.sides or page.result for page in pages):
@@ -102,7 +104,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
             name = file_name_for(title) + ("-with-raftviz.pdf" if has_images else ".pdf")
             dialog = context.ask_for_new_file("Export PDF pages", ";;".join(_KINDS), name, save)
         else:
-            context.session.show_status("Only a slide with a cluster has stops to export.")
+            context.controller.show_status("Only a slide with a cluster has stops to export.")
 
     _with_slides(context, plans, take, done, row)
 
@@ -117,6 +119,6 @@ def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
         if shared.runs:
             save_page(context, title, shared.runs)
         else:
-            context.session.show_status("A page needs at least one slide with a cluster.")
+            context.controller.show_status("A page needs at least one slide with a cluster.")
 
     _with_slides(context, plans, shared.add, done)

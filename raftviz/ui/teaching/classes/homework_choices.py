@@ -17,8 +17,8 @@ from PySide6.QtWidgets import (
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.homework.assignment import RUNS_CODE, window_need_of
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
-from raftviz.teaching.lessons.final_test.numbers import Selection
-from raftviz.teaching.lessons.model import Lesson, LessonStep
+from raftviz.teaching.lessons.model.final_test_numbers import Selection
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.teaching.classes.quiz_dialog import quiz_slide

@@ -13,7 +13,7 @@ from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.plain_text import as_sentence, literal
-from raftviz.ui.teaching.lessons.answers_form import AnswersForm
+from raftviz.ui.teaching.lessons.polls.answers_form import AnswersForm
 
 
 class OwnQuestionDialog(ScrollingDialog):

@@ -11,8 +11,8 @@ from raftviz.teaching.classes.class_plan import ENDING, ClassPlan, Slide
 from raftviz.teaching.homework.assignment import PAGE_VARIANTS, Assignment, read_assignment
 from raftviz.teaching.homework.quiz_pool import POOL_SIZE
 from raftviz.teaching.lessons.final_test.links import is_test_link
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
-from raftviz.teaching.lessons.source import LessonNotFoundError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.labels import text_label

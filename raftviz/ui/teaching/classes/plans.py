@@ -51,7 +51,7 @@ class ClassPlans(QObject):
         self.is_presenting = False
         self.selected = 0
         """The index of the selected slide in the list. With -1, new slides come first."""
-        self.history = SlideHistory(context.session, self._restore)
+        self.history = SlideHistory(context.controller, self._restore)
         self._data = b""
         """The contents of the file when it was last read or written."""
         self._watcher = FileWatcher(self)
@@ -85,7 +85,7 @@ class ClassPlans(QObject):
             plan = read_plan(data)
         except (OSError, ScriptError) as error:
             message = f"The class plan {name} was not opened: {_reason(error)}"
-            self._context.session.show_open_failure(with_full_stop(message))
+            self._context.controller.show_open_failure(with_full_stop(message))
             return
         self.close()
         self._remember(Path(name).absolute(), data)
@@ -272,7 +272,7 @@ class ClassPlans(QObject):
         self._context.preferences.add_recent(str(path))
 
     def _own_path(self) -> list[Path]:
-        from raftviz.teaching.lessons.catalog import is_bundled
+        from raftviz.teaching.lessons.library.catalog import is_bundled
 
         return [] if self.path is None or is_bundled(self.path) else [self.path]
 
@@ -314,7 +314,7 @@ class ClassPlans(QObject):
             )
 
     def _say(self, words: str) -> None:
-        self._context.session.show_status(with_full_stop(words))
+        self._context.controller.show_status(with_full_stop(words))
 
 
 def _subject(slide: "Slide") -> object:

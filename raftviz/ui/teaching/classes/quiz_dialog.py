@@ -10,20 +10,20 @@ from PySide6.QtWidgets import QWidget
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.homework.quiz_pool import QuizPool, pool_of
-from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.final_test.generator import prepare_questions
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
-from raftviz.teaching.lessons.final_test.numbers import (
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.final_test_numbers import (
     CORE_TOPICS,
     MOST_QUESTIONS,
     TOPIC_NAMES,
     Selection,
 )
-from raftviz.teaching.lessons.model import Lesson, LessonStep
-from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 from raftviz.teaching.rounds.topics import SUBJECTS
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps

@@ -27,7 +27,7 @@ from raftviz.ui.stage.slide_outline import SlideOutline, with_clients
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.classes.picture_view import picture_pixmap
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines, story_outline
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
 from raftviz.ui.teaching.share.stop_painter import page_picture
 
@@ -58,7 +58,7 @@ class SlideCache(QObject):
         self._outlines: dict[Content, SlideOutlines] = {}
         self._story: tuple[Session, SlideOutline] | None = None
         self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
-        self._background = BackgroundSteps(self, context.session.clock)
+        self._background = BackgroundSteps(self, context.controller.clock)
 
     def take(self, slides: Sequence[Slide]) -> None:
         """Prepare these slides in this order, and forget all others."""

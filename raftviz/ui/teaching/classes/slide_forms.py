@@ -11,7 +11,7 @@ from raftviz.teaching.classes import moments
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.lessons.question_chooser import QuestionChooser
+from raftviz.ui.teaching.lessons.polls.question_chooser import QuestionChooser
 
 
 class _FormDialog(ScrollingDialog):

@@ -17,8 +17,8 @@ from PySide6.QtWidgets import (
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.class_plan import Slide, read_plan
-from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -36,7 +36,7 @@ from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog, TitleDialog
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.step_preview import StepDialog
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _WIDTH = 226
 _THUMBNAIL = QSize(80, 50)

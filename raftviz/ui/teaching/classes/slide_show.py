@@ -22,7 +22,7 @@ from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.pointing import SlidePointer
 from raftviz.ui.teaching.classes.wrong_answer import WrongAnswerSlot, playable_vote
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _LAST = -1
 """Stands for the index of a slide's last stop."""
@@ -47,7 +47,7 @@ class SlideShow(QObject):
     ) -> None:
         """Create the object. ``folder`` returns the folder that contains the plan's file."""
         super().__init__(parent)
-        self._context, self._session = context, context.session
+        self._context, self._controller = context, context.controller
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self.slides: Sequence[Slide] = ()
         self.number = 0
@@ -66,7 +66,7 @@ class SlideShow(QObject):
         self.is_at_end = False
         """Whether the class sees the end screen, which follows the last slide of a talk."""
         self._is_presenting = is_presenting
-        self._started_s = self._session.clock()
+        self._started_s = self._controller.clock()
         self.has_begun = False
         """Whether the teacher has begun the class, and no longer only prepares it."""
         self._seconds = QTimer(self, interval=1000)
@@ -88,14 +88,14 @@ class SlideShow(QObject):
         for begun in (self.detours.begun, self.wrong_answer.story_begun):
             begun.connect(self._rearrange)
         self._lessons.steps.plays_vote = self._begin_vote
-        session = self._session
+        controller = self._controller
         self._connections = [
             *(
                 signal.connect(self._follow)
-                for signal in (session.state_changed, session.time_advanced)
+                for signal in (controller.state_changed, controller.time_advanced)
             ),
-            session.playback_changed.connect(self._follow),
-            session.edited.connect(self._forget_edited),
+            controller.playback_changed.connect(self._follow),
+            controller.edited.connect(self._forget_edited),
             self._lessons.steps.answering.connect(self.detours.leave),
             self._lessons.steps.answered_on_slide.connect(self.forward),
         ]
@@ -130,7 +130,7 @@ class SlideShow(QObject):
         if self.shown is not None:
             self.shown.session.spoilers.is_slide = False
             self.shown.session.spoilers.mentions = frozenset()
-            self._session.refresh()
+            self._controller.refresh()
         self.ended.emit()
         self.deleteLater()
 
@@ -166,7 +166,7 @@ class SlideShow(QObject):
         if self.is_only_title or self.is_at_end:
             return False
         slide = self.visible_slide
-        return slide is None or slide.shows_cluster or slide.session is not self._session.session
+        return slide is None or slide.shows_cluster or slide.session is not self._controller.session
 
     @property
     def is_searching(self) -> bool:
@@ -176,7 +176,7 @@ class SlideShow(QObject):
     def _is_voting(self) -> bool:
         """Return whether the class sees a question that waits for its vote."""
         slide = self.visible_slide
-        if slide is None or slide.run is None or slide.session is not self._session.session:
+        if slide is None or slide.run is None or slide.session is not self._controller.session:
             return False
         return self._is_presenting() and slide.run.current.question is not None
 
@@ -191,7 +191,7 @@ class SlideShow(QObject):
     @property
     def stop(self) -> Stop | None:
         """The stop whose text the class reads: the one to which the run plays, or at which it rests."""
-        if (shown := self.shown) is None or shown.session is not self._session.session:
+        if (shown := self.shown) is None or shown.session is not self._controller.session:
             return None
         if shown.session.playback.playing:
             return None if self._target is None else shown.stops[self._target]
@@ -200,14 +200,14 @@ class SlideShow(QObject):
     @property
     def _is_hurrying(self) -> bool:
         """Whether the moves that the text of ``stop`` sums up are still playing. This takes a few seconds."""
-        stop, is_auto = self.stop, self._session.session.playback.speed is None
+        stop, is_auto = self.stop, self._controller.session.playback.speed is None
         return bool(self._pace and is_auto and stop and (stop.sentence or stop.state))
 
     @property
     def panels(self) -> tuple[str, ...]:
         """The panels of the slide's moment that have room now."""
         # The panels were chosen for the recording, and the rows of its whiteboard need their room.
-        if self.shown is None or self._session.session.history.continues_recording:
+        if self.shown is None or self._controller.session.history.continues_recording:
             return ()
         # At a decision, panels are covered. Two endings need the whole screen.
         is_deciding = self.shown.session.spoilers.secrecy.viewpoint is not None
@@ -239,7 +239,7 @@ class SlideShow(QObject):
         if not self.is_visible or (moment and moment.comparison[0]):
             self._reopen()
         else:
-            self._select(self._session.selected)
+            self._select(self._controller.selected)
 
     def _reopen(self, then: Callable[[], object] = lambda: None) -> None:
         self.open(self.number, self._index if self._opened == self.slide.content else 0, then)
@@ -247,14 +247,14 @@ class SlideShow(QObject):
     def restart_clock(self) -> None:
         """Set the clock to the planned start of the current slide."""
         before = sum(slide.minutes for slide in self.slides[: self.number])
-        self._started_s = self._session.clock() - 60 * before
+        self._started_s = self._controller.clock() - 60 * before
         self.ticked.emit()
 
     @property
     def left_s(self) -> int:
         """The seconds until the slide should end. If it takes too long, the next slide is shorter."""
         minutes = sum(slide.minutes for slide in self.slides[: self.number + 1])
-        return round(60 * minutes - (self._session.clock() - self._started_s))
+        return round(60 * minutes - (self._controller.clock() - self._started_s))
 
     @property
     def progress_text(self) -> str:
@@ -300,17 +300,17 @@ class SlideShow(QObject):
             self.slide_shown.emit()
             self.changed.emit()
             if fault := self.cache.faults.get(slide.content):
-                self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
+                self._controller.show_status(f"Slide {number + 1} cannot be shown. {fault}")
             elif self.shown is not None and self.shown.step_fault:
                 unknown = as_sentence(self.shown.step_fault)
-                self._session.show_status(f"Slide {number + 1} shows a whole lesson. {unknown}")
+                self._controller.show_status(f"Slide {number + 1} shows a whole lesson. {unknown}")
             elif self.shown is not None and self.shown.unknown_stops:
                 unknown = as_sentence(self.shown.unknown_stops[0].message)
-                self._session.show_status(
+                self._controller.show_status(
                     f"Slide {number + 1} lists a stop that does not exist, and skips it. {unknown}"
                 )
             elif slide.warnings and not self._context.window.isFullScreen():
-                self._session.show_status(self.cache.problem_of(slide))
+                self._controller.show_status(self.cache.problem_of(slide))
             then()
 
         def leave_run() -> None:
@@ -327,7 +327,7 @@ class SlideShow(QObject):
         self._context.run_task("Opening the slide …", self.cache.preparing(slide), done=leave_run)
 
     def _enter(self, prepared: PreparedSlide, index: int) -> None:
-        self._session.comparing.stop()
+        self._controller.comparing.stop()
         if prepared.moment is not None:
             prepared.session.compared, prepared.session.is_right = prepared.moment.comparison
         while index == _LAST and self._has_stop(prepared, len(prepared.stops)):
@@ -341,31 +341,33 @@ class SlideShow(QObject):
         if prepared.session is not self._filing.session and prepared.run is None:
             self._filing.take(SessionFile(prepared.session))
         self._refresh(prepared)
-        self._session.comparing.show_saved()
+        self._controller.comparing.show_saved()
         self._select(prepared.selected)
 
     def _select(self, picked: Picked | None) -> None:
-        self._session.select(None)  # This closes the buttons, even if the selection stays the same.
-        self._session.select(picked)
+        self._controller.select(
+            None
+        )  # This closes the buttons, even if the selection stays the same.
+        self._controller.select(picked)
 
     def _focus_own_side(self) -> None:
         """In a comparison, give the focus back to the branch that has the stops."""
         moment = self.shown.moment if self.shown and self.is_visible else None
         if moment is not None and moment.comparison[0]:
-            self._session.comparing.look_from(Side.RIGHT if moment.comparison[1] else Side.LEFT)
+            self._controller.comparing.look_from(Side.RIGHT if moment.comparison[1] else Side.LEFT)
 
     def _restore_selection(self) -> None:
-        if self.shown is not None and self.shown.session is self._session.session:
-            self._session.select(self.shown.selected)
+        if self.shown is not None and self.shown.session is self._controller.session:
+            self._controller.select(self.shown.selected)
 
     def _restore_view(self) -> None:
         """After a detour or a vote, show the selection and the comparison that belong to the slide."""
-        if (shown := self.shown) is None or self._session.session is not shown.session:
+        if (shown := self.shown) is None or self._controller.session is not shown.session:
             return
         self._select(shown.selected)
         if shown.moment is not None and shown.moment.comparison[0]:
             shown.session.compared, shown.session.is_right = shown.moment.comparison
-            self._session.comparing.show_saved()
+            self._controller.comparing.show_saved()
         self._rearrange()
 
     def _rearrange(self) -> None:
@@ -375,17 +377,17 @@ class SlideShow(QObject):
             self.slide_shown.emit()
 
     def _refresh(self, prepared: PreparedSlide) -> None:
-        self._session.suggest_speed(prepared.speed)
+        self._controller.suggest_speed(prepared.speed)
         if prepared.run is not None:
             self._lessons.active.show_slide(prepared.run, prepared.text)
-        self._session.pause()
-        self._session.refresh()
+        self._controller.pause()
+        self._controller.refresh()
 
     def _has_stop(self, prepared: PreparedSlide, index: int) -> bool:
         try:
             return prepared.has_stop(index)
         except SlideError as error:
-            self._session.show_status(as_sentence(str(error)))
+            self._controller.show_status(as_sentence(str(error)))
             return False
 
     @property
@@ -431,7 +433,7 @@ class SlideShow(QObject):
     def _is_playing_freely(self) -> bool:
         """Whether the teacher has started a playback that leads to no stop."""
         has_goal = self._target is not None or self.wrong_answer.is_active
-        return self._session.session.playback.playing and not has_goal
+        return self._controller.session.playback.playing and not has_goal
 
     def forward(self) -> None:
         """Finish what is playing, or else play to the next stop. After the last stop, show the next slide."""
@@ -464,10 +466,10 @@ class SlideShow(QObject):
             self.detours.leave()
             self.wrong_answer.close()
             self._skip_playback()
-            self._session.pause()
+            self._controller.pause()
             self._show_end(shown=True)
         else:
-            self._session.show_status("This was the last slide.")
+            self._controller.show_status("This was the last slide.")
 
     def leave_end(self) -> None:
         """Replace the end screen by the last slide."""
@@ -567,7 +569,7 @@ class SlideShow(QObject):
         network = shown.session.history.network_at(stop.cursor.branch, stop.cursor.count)
         if shown.session.is_on_whiteboard and network.is_whiteboard:
             self._pace = StopPace.between(start, stop.cursor)
-        self._session.play()
+        self._controller.play()
 
     def _follow(self) -> None:
         """Pause when the run has reached the next stop."""
@@ -603,8 +605,8 @@ class SlideShow(QObject):
         self._refresh(shown)
         self._follow_panels()
         # A decision clears the selection.
-        if shown.selected != selected or self._session.selected is None:
-            self._session.select(shown.selected)
+        if shown.selected != selected or self._controller.selected is None:
+            self._controller.select(shown.selected)
 
 
 def _position(

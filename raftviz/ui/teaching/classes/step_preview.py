@@ -7,9 +7,9 @@ from PySide6.QtWidgets import QListWidget, QWidget
 
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slides import lesson_slide
-from raftviz.teaching.lessons.blocks import PlayedAction, Prose, Task
-from raftviz.teaching.lessons.model import Lesson, LessonStep
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.blocks import PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Dialog

@@ -4,7 +4,7 @@ import attrs
 
 from raftviz.core.sim.details import Details
 from raftviz.teaching.classes.asked_question import ClassQuestion
-from raftviz.teaching.lessons.answers import answer_words, belief_text
+from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch

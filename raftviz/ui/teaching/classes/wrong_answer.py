@@ -38,7 +38,7 @@ class WrongAnswerSlot(QObject):
 
     def __init__(self, context: AppContext, parent: QObject) -> None:
         super().__init__(parent)
-        self._context, self._controller = context, context.session
+        self._context, self._controller = context, context.controller
         self._title = ""
         self.seen: set[tuple[int, int]] = set()
         """The places of the questions whose wrong answer the plan need not show again."""

@@ -7,12 +7,12 @@ from raftviz.ui.panels.selection.commands import open_selection
 
 
 def _take_over(context: AppContext) -> None:
-    server = context.session.selected_server
+    server = context.controller.selected_server
     assert server is not None
     from raftviz.ui.teaching.decisions import takeover, takeover_page  # noqa: PLC0415 - rare
 
-    if sentence := takeover.obstacle(context.session.session):
-        context.session.show_status(sentence)
+    if sentence := takeover.obstacle(context.controller.session):
+        context.controller.show_status(sentence)
     else:
         view, kind = open_selection(context), takeover_page.TakeoverPage
         (view.findChild(kind) or kind(context, view)).takeover.begin(server)

@@ -33,11 +33,11 @@ def show_review(
     context: AppContext, decision: OpenDecision, start: Cursor, answer: int
 ) -> StoryPlayer:
     """Show the whole cluster at the decision, and then play its story. The caller must close the player."""
-    home, player = context.session.own_session, StoryPlayer(context, context.window)
+    home, player = context.controller.own_session, StoryPlayer(context, context.window)
     # The open session can already contain Raft's answer, which the student has not given.
     paused = Continuation((Scene(None, int(start.time_us)),), ("",), "")
     me = decision.server.id
     player.put_on_stage(ContinuationSession.of_continuation(home, start, paused, "", me))
-    context.session.show_caption(UNCOVERED)
+    context.controller.show_caption(UNCOVERED)
     player.find(decision_story(home, decision, start, answer), lambda _: player.play())
     return player

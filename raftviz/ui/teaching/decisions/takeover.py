@@ -53,8 +53,8 @@ class Takeover(QObject):
 
     def __init__(self, context: AppContext, parent: QObject) -> None:
         super().__init__(parent)
-        self._context, self._controller = context, context.session
-        self._session = context.session.session
+        self._context, self._controller = context, context.controller
+        self._session = context.controller.session
         self.server = 0
         self.question: OpenDecision | None = None
         self.answered: tuple[OpenDecision, int] | None = None

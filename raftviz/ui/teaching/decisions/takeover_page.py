@@ -30,7 +30,7 @@ class TakeoverPage(QWidget):
 
     def __init__(self, context: AppContext, view: SelectionView) -> None:
         super().__init__(view)
-        self._context, self._controller, self._view = context, context.session, view
+        self._context, self._controller, self._view = context, context.controller, view
         self.takeover = takeover = Takeover(context, self)
         self.card: DecisionCard | None = None
         self.consequences: ConsequenceView | None = None

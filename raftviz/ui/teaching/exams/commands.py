@@ -14,7 +14,7 @@ def show_exam(context: AppContext, name: str = "") -> None:
     try:
         context.open_dialog(ExamDialog(context, Path(name) if name else None))
     except ScriptError as error:
-        context.session.show_open_failure(f"{error}.")
+        context.controller.show_open_failure(f"{error}.")
         return
     if name:
         context.preferences.add_recent(str(Path(name).absolute()))

@@ -46,7 +46,7 @@ class ExamDialog(Dialog):
         self._context, self._replaced, self._opened = context, list[int](), opened
         self._seed, self._saved = exams.random_seed(), Path(file or "exam").with_suffix(".pdf")
         self._cache: exams.QuestionCache = {}
-        self._drawing = BackgroundSteps(self, context.session.clock, lambda _: self._show(), ())
+        self._drawing = BackgroundSteps(self, context.controller.clock, lambda _: self._show(), ())
         self.exam: exams.Exam | None = None
         self.title = QLineEdit(
             opened.title if opened else exams.TITLE, maxLength=exams.LONGEST_TITLE

@@ -11,7 +11,7 @@ from shiboken6 import isValid
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import session_label
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -20,7 +20,7 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTICE, TEACH
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.home.page import HomePage
@@ -57,7 +57,7 @@ class HomeController(QObject):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
-        self._context, self._session = context, context.session
+        self._context, self._controller = context, context.controller
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self._theme = LIGHT
         self._focus: QWidget | None = None
@@ -98,7 +98,7 @@ class HomeController(QObject):
         context, was_shown = self._context, self.is_shown
         is_first = self.page is None
         self.opening.emit()
-        self._session.pause()
+        self._controller.pause()
         if not was_shown:
             self._focus = None if page else context.window.focusWidget()
         if self.page is None:
@@ -111,7 +111,7 @@ class HomeController(QObject):
             self.page.show_overview()
         self.page.cover(context.window)
         if self.page.cluster is None:
-            self.page.start_cluster(self._session.clock)
+            self.page.start_cluster(self._controller.clock)
         if is_first and self.page.cluster is not None:
             self.cluster_connected.emit(self.page.cluster.controller)
         if not was_shown:
@@ -200,8 +200,8 @@ class HomeController(QObject):
             context.actions[id_].triggered.connect(self.leave)
         context.before_showing_panel.append(self.leave)
         context.get(ClassPlans).slide_shown.connect(self.leave)
-        self._session.session_changed.connect(self.leave)
-        self._session.said.connect(page.show_message)
+        self._controller.session_changed.connect(self.leave)
+        self._controller.said.connect(page.show_message)
         self._lessons.changed.connect(self._refresh)
         context.preferences.recent_changed.connect(self._refresh)
         self._complete_sheet()
@@ -211,7 +211,7 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.overview import Overview
 
         assert self.page is not None
-        sheet, run, session = self.page.sheet, self._lessons.run, self._session.session
+        sheet, run, session = self.page.sheet, self._lessons.run, self._controller.session
         if run is not None:
             title = "the challenge" if run.lesson.is_challenge else "the lesson"
             sheet.offer_way_back("the round" if self._lessons.series else title)
@@ -247,12 +247,12 @@ class HomeController(QObject):
             self.show_sheet(self.page.sheet.up_id)
             return
         self.leave()
-        if self._lessons.run is None and not len(self._session.session.branch):
-            self._session.play()
+        if self._lessons.run is None and not len(self._controller.session.branch):
+            self._controller.play()
 
     def open_lesson(self, name: str) -> None:
         """Continue a lesson or a test where the student has left it."""
-        from raftviz.ui.teaching.lessons.final_tests import open_final_test
+        from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
 
         lessons, run = self._lessons, self._lessons.run
         is_open = run is not None and name in (run.lesson.name, str(lessons.path))
@@ -272,11 +272,11 @@ class HomeController(QObject):
         has_actions, run = self.page.cluster.has_actions, self.page.cluster.take_run()
         self._filing.take(SessionFile(run, is_copy=has_actions))  # No file has these actions.
         if self.page.cluster.plays:
-            self._session.play()
+            self._controller.play()
 
     def _start_cluster(self, servers: int) -> None:
         def start() -> None:
-            self._session.open(Session.of_settings(attrs.evolve(FIRST_CLUSTER, servers=servers)))
-            self._session.play()
+            self._controller.open(Session.of_settings(attrs.evolve(FIRST_CLUSTER, servers=servers)))
+            self._controller.play()
 
         self._filing.keep_before(start)

@@ -11,9 +11,10 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons import weekly_bug
-from raftviz.teaching.lessons.catalog import all_lessons, find_lesson, own_file, read_file
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, own_file, read_file
+from raftviz.teaching.lessons.library.source import weekly_bug_source
+from raftviz.teaching.lessons.model import weekly_bug
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, FURTHER_TOPICS
 from raftviz.teaching.lessons.progress.course import (
     Course,
@@ -22,7 +23,6 @@ from raftviz.teaching.lessons.progress.course import (
     final_test_item,
 )
 from raftviz.teaching.lessons.running.challenge import best_known
-from raftviz.teaching.lessons.source import weekly_bug_source
 from raftviz.teaching.practice.schedule import Mastery, standings
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.labels import text_label
@@ -33,9 +33,9 @@ from raftviz.ui.teaching.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TES
 from raftviz.ui.teaching.home.job_sheets import command_tile
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, text_button
 from raftviz.ui.teaching.home.tiles import ProgressDots, Tile
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.final_tests import open_final_test
-from raftviz.ui.teaching.lessons.students import Students
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
+from raftviz.ui.teaching.lessons.menus.students import Students
 
 _COURSE = LEARN, "Learn Raft"
 

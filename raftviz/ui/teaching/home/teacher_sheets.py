@@ -10,7 +10,7 @@ from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_o
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
-from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout

@@ -20,13 +20,13 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.bar import HomeworkBar
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.homework_step import OpenedItem, open_steps
-from raftviz.ui.teaching.lessons.step_controller import Loss
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem, open_steps
+from raftviz.ui.teaching.lessons.control.step_controller import Loss
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
-    from raftviz.teaching.lessons.model import Lesson
+    from raftviz.teaching.lessons.model.lesson import Lesson
     from raftviz.ui.teaching.homework.grading_controller import GradingController
     from raftviz.ui.teaching.homework.model import ItemState
 
@@ -201,7 +201,7 @@ class HomeworkController(QObject):
 
     def _compute(self, then: "Callable[[Assignment, list[ItemState]], object]") -> None:
         """Replay the student's work in the same way as the teacher's raftviz. Then call ``then``."""
-        from raftviz.teaching.lessons.source import LessonNotFoundError
+        from raftviz.teaching.lessons.library.source import LessonNotFoundError
         from raftviz.ui.teaching.homework.model import item_state
 
         assignment, states = self.assignment, []
@@ -212,7 +212,7 @@ class HomeworkController(QObject):
                 states.append(item_state(self._lessons.progress.store, item))
                 yield
 
-        self._context.session.pause()
+        self._context.controller.pause()
         self._context.run_task(
             "Computing your points …",
             steps(),
@@ -244,7 +244,7 @@ class HomeworkController(QObject):
 
     def _start_lesson(self, item: "AssignmentItem") -> None:
         from raftviz.teaching.homework.assignment import ItemKind
-        from raftviz.teaching.lessons.source import LessonNotFoundError
+        from raftviz.teaching.lessons.library.source import LessonNotFoundError
         from raftviz.ui.teaching.homework.model import next_step, text_of
 
         lessons, store = self._lessons, self._lessons.progress.store
@@ -269,7 +269,7 @@ class HomeworkController(QObject):
         except LessonNotFoundError as error:
             self._show_error(error)
         else:
-            from raftviz.ui.teaching.lessons.panel import LessonPanel
+            from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 
             self._context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
 
@@ -307,7 +307,7 @@ class HomeworkController(QObject):
         if (assignment := self._open_assignment()) is None:
             return []
         from raftviz.teaching.homework.assignment import ItemKind
-        from raftviz.teaching.lessons.source import LessonNotFoundError
+        from raftviz.teaching.lessons.library.source import LessonNotFoundError
 
         lessons, student_id = [], self._lessons.progress.store.student_id()
         for item in assignment.items:
@@ -323,11 +323,11 @@ class HomeworkController(QObject):
             go_on()
             return
         if self._is_page and loss != "vote":
-            self._context.session.show_status(
+            self._context.controller.show_status(
                 "This would reveal an open question. Answer it first."
             )
             return
-        self._context.session.pause()
+        self._context.controller.pause()
         question, which, button = _LOSSES[loss]
         asking = ConfirmDialog(
             question,
@@ -341,7 +341,9 @@ class HomeworkController(QObject):
         asking.open()
 
     def _show_error(self, error: Exception) -> None:
-        self._context.session.show_status(with_full_stop(f"The assignment has an error: {error}"))
+        self._context.controller.show_status(
+            with_full_stop(f"The assignment has an error: {error}")
+        )
 
     # Hand in and grade
 
@@ -354,7 +356,7 @@ class HomeworkController(QObject):
 
     def grade(self, files: Sequence[str] = ()) -> None:
         """Ask which assignment and which files to grade. ``files`` is a suggestion."""
-        self._context.session.pause()
+        self._context.controller.pause()
         self.grading.open(files)
 
     @cached_property

@@ -214,7 +214,7 @@ class GradesDialog(Dialog):
             result, details = f"The table was not saved to {path}.", f"{error.strerror or error}."
         else:
             result, details = f"The table was saved as {path.name}.", _import_notes(self.book, form)
-            self._context.session.show_saved_file(path)
+            self._context.controller.show_saved_file(path)
         self.message.setText(result)
         if details:
             ConfirmDialog(result, details, [("close", "Close", nothing)], self).open()

@@ -36,7 +36,7 @@ class GradingController(QObject):
         self.dialog: GradesDialog | None = None
         """The grades. They are hidden while the window shows a student's run."""
         self.bar = RunBar(context, self.show_grades)
-        context.session.session_changed.connect(partial(self.bar.title.show_text, ""))
+        context.controller.session_changed.connect(partial(self.bar.title.show_text, ""))
 
     def open(self, names: Sequence[str]) -> None:
         """Ask what to grade, and suggest these files. If grades are open, a roster applies to them."""
@@ -56,7 +56,7 @@ class GradingController(QObject):
         def cancel() -> None:
             working.close()  # The worker processes end after the few files that they already have.
             self._close_grades()
-            self._context.session.show_status("You canceled the grading.")
+            self._context.controller.show_status("You canceled the grading.")
 
         self._context.run_task(
             "Grading the homework …",
@@ -86,7 +86,7 @@ class GradingController(QObject):
 
     def show_grades(self) -> None:
         """Show the grades as the teacher has left them."""
-        self._context.session.pause()
+        self._context.controller.pause()
         self.bar.show_run("")
         if self.dialog is not None and not self.dialog.isVisible():
             self.dialog.open()
@@ -127,13 +127,13 @@ class GradingController(QObject):
             session.title = f"Run of {name}"
             session.restore_cursor(Cursor(end.branch, start.count, start.time_us))
             session.pause_at(end.branch, end.count)
-            context.session.open(session)
+            context.controller.open(session)
             self._filing.let_go()  # The student's file contains the run, so it needs no automatic copy.
             context.show_panel(PanelId.CLUSTER)
             self.bar.show_run(f"{name}: {run.task}")
             mode = Mode("Back to the grades", self.bar.isVisible, self.show_grades)
             context.modes.enter(mode, has_hint=True)
             if end.count > start.count:
-                context.session.play()
+                context.controller.play()
 
         self._filing.keep_before(show)

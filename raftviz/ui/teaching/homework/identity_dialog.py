@@ -19,8 +19,8 @@ from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.homework.model import ItemState, differences, summary
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.students import Students
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.menus.students import Students
 
 _OWN_WORK = (
     "Count my answers so far",
@@ -162,7 +162,7 @@ def _ask_for_file(context: AppContext, submission: Submission) -> None:
                 ("close", "Close", nothing),
             )
             return
-        context.session.show_saved_file(path)
+        context.controller.show_saved_file(path)
         details = f"raftviz sends nothing. Upload this file to your course, or send it to your teacher:\n\n{path}"
         ask("Your homework was saved.", details, ("close", "Close", nothing))
 

@@ -12,7 +12,7 @@ from raftviz.ui.base.widgets.buttons import WrappingButton, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.teaching.homework.model import ItemState, summary
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _RULES = (
     "Click an item to work on it. Your first answer to each question counts. "

@@ -9,11 +9,11 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.gradebook import ItemScore, Score
 from raftviz.teaching.homework.hand_in import evidence_of
 from raftviz.teaching.homework.scoring import score_item, with_checked_code
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Forfeit, is_task_id, step_ids
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.evidence import Forfeit, is_task_id, step_ids
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.source import LessonText
 
 _FORFEITS = {
     Forfeit.SHOW_ME: "You have used “Show me”.",

@@ -10,7 +10,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import AssignmentItem
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.student_work import AnsweredQuestion, ItemWork, TaskRun, work_on
-from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font

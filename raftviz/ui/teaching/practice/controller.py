@@ -7,11 +7,11 @@ from functools import partial
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.teaching.lessons.editions import UNSTORED
+from raftviz.teaching.lessons.exercises.puzzles import example_lesson_of, puzzle_lesson
+from raftviz.teaching.lessons.exercises.rounds import case_lesson, round_lesson
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonText
+from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.progress.review_store import Review
-from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson
-from raftviz.teaching.lessons.rounds import case_lesson, round_lesson
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.teaching.practice.diagnosis import SuspectedRule, review_of
 from raftviz.teaching.practice.puzzle_results import moves_note, results_in, used_moves
 from raftviz.teaching.practice.schedule import (
@@ -29,7 +29,7 @@ from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _SLICE_S, _PAUSE_MS = 0.006, 4
 _ROUNDS_BEFORE_PUZZLE = 4
@@ -65,7 +65,7 @@ class PracticeController(QObject):
         )
         self._lessons.active.changed.connect(self._store_answer)
         self._lessons.changed.connect(self._leave_to_next_student)
-        context.session.session_changed.connect(self._stop_waiting)
+        context.controller.session_changed.connect(self._stop_waiting)
 
     def standings(self) -> dict[str, RuleStanding]:
         """Return the current student's standing in each rule."""
@@ -82,7 +82,7 @@ class PracticeController(QObject):
         seen = Counter(review.topic for review in reviews if not review.lesson)
         if not topic and (puzzles := puzzles_to_practice(rules)):
             topics.insert(_ROUNDS_BEFORE_PUZZLE, min(puzzles, key=seen.__getitem__))
-        self.sitting = Sitting(topics, seen, self._context.session.clock)
+        self.sitting = Sitting(topics, seen, self._context.controller.clock)
         self._student = self._recorder.store.student
         self._unanswered, self._example, self._is_waiting = None, "", True
         self._draw_next()

@@ -39,7 +39,7 @@ class AnimationForm(ExportForm):
         """The export that the user has asked for while the length was not known yet."""
         self._frames: Generator[Pixels, None, None] | None = None
         self._background = BackgroundSteps(
-            self, context.session.clock, self._show_duration, (AnimationError,)
+            self, context.controller.clock, self._show_duration, (AnimationError,)
         )
         self._player = QTimer(self, singleShot=True, interval=FRAME_MS)
         self._player.timeout.connect(self._show_frame)

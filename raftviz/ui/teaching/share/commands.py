@@ -5,7 +5,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Run, WindowCommand, requires
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 # These commands are rarely needed, so import their modules when they run.
 # ruff: noqa: PLC0415
@@ -19,9 +19,9 @@ def _export(kind: str) -> Run:
     def run(context: AppContext) -> None:
         from raftviz.ui.teaching.share.dialog import ask_for_export
 
-        if not _can_share(context) and context.session.session.history.is_repeatable:
+        if not _can_share(context) and context.controller.session.history.is_repeatable:
             # A cluster that has not started has nothing to show.
-            context.session.go_on_until(_has_elected)
+            context.controller.go_on_until(_has_elected)
         ask_for_export(context, kind)
 
     return run
@@ -35,7 +35,7 @@ def _copy_picture(context: AppContext) -> None:
 
 @requires("The simulation has not started yet. Press Space to start it.")
 def _has_events(context: AppContext) -> bool:
-    return len(context.session.session.branch) > 0
+    return len(context.controller.session.branch) > 0
 
 
 @requires(_has_events.hint)

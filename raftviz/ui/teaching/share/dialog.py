@@ -138,6 +138,6 @@ class ExportDialog(ScrollingDialog):
 
 def ask_for_export(context: AppContext, kind: str) -> None:
     """Pause, and show the dialog with this kind."""
-    context.session.pause()
+    context.controller.pause()
     context.update_actions()
     context.open_dialog(ExportDialog(context, kind))

@@ -29,7 +29,7 @@ class ExportForm(QWidget):
 
     def __init__(self, context: AppContext, about: str) -> None:
         super().__init__()
-        self.context, self.session = context, context.session.session
+        self.context, self.session = context, context.controller.session
         self.rows = QFormLayout()
         self.rows.setRowWrapPolicy(QFormLayout.RowWrapPolicy.WrapAllRows)
         self.rows.setVerticalSpacing(6)

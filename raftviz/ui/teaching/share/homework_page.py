@@ -17,8 +17,9 @@ from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
-from raftviz.teaching.lessons.blocks import Block, PlayedAction, SliderBlock, Task
-from raftviz.teaching.lessons.highlights import highlighted_objects
+from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, Task
+from raftviz.teaching.lessons.model.highlights import highlighted_objects
+from raftviz.teaching.lessons.model.step_needs import mentions_timeline
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -36,7 +37,6 @@ from raftviz.teaching.lessons.sharing.page_passages import (
 )
 from raftviz.teaching.lessons.sharing.part_pictures import part_pictures
 from raftviz.teaching.lessons.sharing.shared_run import block_text
-from raftviz.teaching.lessons.step_needs import mentions_timeline
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
 from raftviz.ui.teaching.share.homework_questions import (
     HomeworkQuestions,

@@ -7,10 +7,10 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.answers import PAGE_ORDERS, belief_text, correct_words
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.pointing import EntryTarget, targets_of
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.pointing import EntryTarget, targets_of
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
+from raftviz.teaching.lessons.running.answers import PAGE_ORDERS, belief_text, correct_words
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -20,7 +20,7 @@ from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
-from raftviz.ui.teaching.lessons.point_answers import (
+from raftviz.ui.teaching.lessons.questions.point_answers import (
     are_all_drawn,
     point_answers,
     point_instruction,

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLineEdit
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.units import ms
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.teaching.lessons.sharing.run_choices import with_choices
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, ShareError
@@ -18,8 +18,8 @@ from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.question_chooser import QuestionChooser
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.polls.question_chooser import QuestionChooser
 from raftviz.ui.teaching.share.export_form import ExportForm
 from raftviz.ui.teaching.share.saving import save_page
 from raftviz.ui.teaching.share.time_box import time_boxes
@@ -65,7 +65,7 @@ class PageForm(ExportForm):
         super().__init__(context, "One file that plays in every browser, without raftviz.")
         lessons = context.get(LessonController)
         self._lesson = None if lessons.hides_solutions else lessons.run
-        session, beside = context.session.session, context.session.comparing.beside
+        session, beside = context.controller.session, context.controller.comparing.beside
         self._sides: Sequence[HistoryCursor] = beside.cursors if beside else (session,)
         self._title = session.title or UNTITLED
         kinds = [kind for kind in _CONTENTS if kind not in _OF_LESSON or self._lesson]
@@ -146,13 +146,13 @@ def _save_lesson(context: AppContext, title: str, lesson: Lesson) -> None:
 
     def solving() -> Generator[None, None, None]:
         for number in range(len(lesson.steps)):
-            runs.append(shared_run.shared_step(titled, number, context.session.level))
+            runs.append(shared_run.shared_step(titled, number, context.controller.level))
             yield
 
     context.run_task(
         "Reading the lesson …",
         solving(),
         done=lambda: save_page(context, title, runs),
-        failed=lambda error: context.session.show_status(as_sentence(str(error))),
+        failed=lambda error: context.controller.show_status(as_sentence(str(error))),
         failures=(ScriptError,),
     )

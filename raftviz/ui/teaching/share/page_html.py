@@ -13,7 +13,7 @@ from raftviz.core.reference.glossary import entry_of, plain_meaning
 from raftviz.core.reference.rule_links import linked_rule
 from raftviz.files import page_file
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.parsing.markdown import markdown
+from raftviz.teaching.lessons.markup.markdown import markdown
 
 
 def text_tree(text: str, pictures: Mapping[str, str]) -> object:

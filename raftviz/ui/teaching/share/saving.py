@@ -27,11 +27,11 @@ def chosen_theme(context: AppContext) -> Theme:
 
 def save_animation(context: AppContext, times: list[float], theme: Theme) -> None:
     """Ask for a file name, and save an animation. ``times`` has the time of each frame in µs."""
-    session = context.session.session
+    session = context.controller.session
 
     def save(path: Path) -> None:
         export = AnimationExport(session, times, path, theme)
-        run_export(context, "animation", export, lambda: context.session.show_saved_file(path))
+        run_export(context, "animation", export, lambda: context.controller.show_saved_file(path))
 
     context.ask_for_new_file("Save animation", "Animated GIF (*.gif)", "raftviz.gif", save)
 
@@ -45,9 +45,9 @@ def copy_animation(context: AppContext, times: list[float], theme: Theme) -> Non
         data.setUrls([QUrl.fromLocalFile(str(path))])
         data.setData("image/gif", path.read_bytes())
         QGuiApplication.clipboard().setMimeData(data)
-        context.session.show_status("The animation was copied to the clipboard.")
+        context.controller.show_status("The animation was copied to the clipboard.")
 
-    export = AnimationExport(context.session.session, times, path, theme)
+    export = AnimationExport(context.controller.session, times, path, theme)
     run_export(context, "animation", export, copy)
 
 
@@ -61,11 +61,11 @@ def _copies_folder() -> Path:
 def copy_picture(context: AppContext, image: QImage | None = None) -> None:
     """Copy an image, or else the stage with its sentence. A comparison has both stages side by side."""
     if image is None:
-        page = shown_page(context.session.session)
+        page = shown_page(context.controller.session)
         painter = PicturePainter(chosen_theme(context), SIZE)
         image = painter.image(page, painter.whole(page))
     QGuiApplication.clipboard().setImage(image)
-    context.session.show_status("The picture was copied. Paste it on your slide.")
+    context.controller.show_status("The picture was copied. Paste it on your slide.")
 
 
 def ask_to_save_picture(context: AppContext, page: PicturePage, title: str, theme: Theme) -> None:
@@ -76,10 +76,10 @@ def ask_to_save_picture(context: AppContext, page: PicturePage, title: str, them
         if path.suffix.lower() not in _SUFFIXES:
             path = path.with_name(path.name + kinds[dialog.selectedNameFilter()])
             if path.exists():  # The dialog has not asked whether to replace this file.
-                context.session.show_status(f"{path} already exists. Choose another name.")
+                context.controller.show_status(f"{path} already exists. Choose another name.")
                 return
         export = PictureExport(page, path, PicturePainter(theme), title)
-        run_export(context, "picture", export, lambda: context.session.show_saved_file(path))
+        run_export(context, "picture", export, lambda: context.controller.show_saved_file(path))
 
     dialog = context.ask_for_new_file("Save picture", ";;".join(kinds), "raftviz.png", save)
     dialog.filterSelected.connect(lambda kind: dialog.setDefaultSuffix(kinds[kind][1:]))
@@ -91,7 +91,7 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
 
     def save(path: Path) -> None:
         export = PageExport(title, runs, path)
-        run_export(context, "page", export, lambda: context.session.show_saved_file(path))
+        run_export(context, "page", export, lambda: context.controller.show_saved_file(path))
 
     def ask() -> None:
         name = f"{file_name_for(title)}.html"
@@ -108,7 +108,7 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
 
 def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], object]) -> None:
     """Write a page, a picture or an animation, and show the progress."""
-    say = context.session.show_status
+    say = context.controller.show_status
     context.run_task(
         f"Exporting the {noun} …",
         export.working(),

@@ -62,7 +62,7 @@ class LabController(QObject):
     ) -> None:
         super().__init__(context.window)
         self._context = context
-        self._controller = context.session
+        self._controller = context.controller
         self._filing = filing
         self._opener = opener
         self.path: Path | None = None
@@ -73,8 +73,8 @@ class LabController(QObject):
         """The reason why the file cannot be read, or an empty text."""
         self.editor_note = ""
         """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
-        self.cluster = OwnRulesCluster(context.session, filing, self)
-        self.duels = DuelController(context.session, filing, self.cluster, self)
+        self.cluster = OwnRulesCluster(context.controller, filing, self)
+        self.duels = DuelController(context.controller, filing, self.cluster, self)
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)

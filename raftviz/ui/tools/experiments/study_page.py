@@ -107,7 +107,7 @@ class StudyPage(View):
         """Pause the open run, because this page hides its stage and its play bar."""
         if seen:
             self._watched = None
-            self._context.session.pause()
+            self._context.controller.pause()
 
     def _open_run(self, result: StudyResult, time_us: int) -> None:
         """Open a copy of a run, so that the user's actions do not change the timelines on this page."""
@@ -122,11 +122,13 @@ class StudyPage(View):
 
     def _show_stage(self) -> None:
         context = self._context
-        context.session.pause()
+        context.controller.pause()
         context.show_panel(PanelId.CLUSTER)
-        self._watched = context.session.session
+        self._watched = context.controller.session
         back = partial(context.show_panel, PanelId.TRY_A_SETTING)
         context.modes.enter(
-            Mode("Back to “Try a setting”", lambda: context.session.session is self._watched, back)
+            Mode(
+                "Back to “Try a setting”", lambda: context.controller.session is self._watched, back
+            )
         )
         context.update_actions()

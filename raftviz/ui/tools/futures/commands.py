@@ -19,12 +19,12 @@ def open_futures(context: AppContext) -> "FuturesView":
 
 
 def _leader(context: AppContext) -> int | None:
-    return leader_at(context.session.session.moment, context.session.selected_server)
+    return leader_at(context.controller.session.moment, context.controller.selected_server)
 
 
 def _ask_how_likely(context: AppContext) -> None:
     leader = _leader(context)
-    win = None if leader is None else win_of(context.session.session.moment, leader)
+    win = None if leader is None else win_of(context.controller.session.moment, leader)
     open_futures(context).ask_how_likely(win)
 
 
@@ -35,7 +35,7 @@ def _has_leader(context: AppContext) -> bool:
 
 @requires("Compare two branches first.")
 def _comparing(context: AppContext) -> bool:
-    return context.session.comparing.beside is not None
+    return context.controller.comparing.beside is not None
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

@@ -49,7 +49,7 @@ class LiveController(QObject):
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
         super().__init__(context.window)
         self._context = context
-        self._controller = context.session
+        self._controller = context.controller
         self._filing = filing
         self._cluster: BackgroundCluster | None = None
         self._reader: EventFileReader | None = None

@@ -5,7 +5,7 @@ import pytest
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_length import estimated_minutes
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 

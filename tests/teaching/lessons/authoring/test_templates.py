@@ -8,9 +8,9 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import shipped_scenarios
-from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.authoring import templates
 from raftviz.teaching.lessons.authoring.remarks import remarks_on
+from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 

@@ -3,17 +3,13 @@
 import attrs
 import pytest
 
-from raftviz.teaching.lessons.catalog import (
-    all_lessons,
-    check_file,
-    find_lesson,
-    names_of,
-)
+from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.final_test.generator import final_test
-from raftviz.teaching.lessons.final_test.numbers import NEW_TESTS, ids_of_test, name_of_test
 from raftviz.teaching.lessons.final_test.question import GeneratedQuestion
+from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, names_of
+from raftviz.teaching.lessons.library.source import final_test_source, read_bytes
+from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS, ids_of_test, name_of_test
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.source import final_test_source, read_bytes
 
 NUMBER = 12
 

@@ -5,10 +5,11 @@ import pytest
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.homework.scoring import score
-from raftviz.teaching.lessons.editions import edition_of
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
-from raftviz.teaching.lessons.final_test.numbers import (
+from raftviz.teaching.lessons.library.source import LessonText, final_test_source
+from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.lessons.model.final_test_numbers import (
     CORE_TOPICS,
     MOST_QUESTIONS,
     TOPIC_NAMES,
@@ -17,9 +18,8 @@ from raftviz.teaching.lessons.final_test.numbers import (
     number_of_test,
     selection_of,
 )
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.progress.evidence import Evidence
-from raftviz.teaching.lessons.source import LessonText, final_test_source
 from raftviz.teaching.rounds.topics import SUBJECTS
 from tests.teaching.homework.graded_class import HEAD, assignment, submission, with_pools, work
 

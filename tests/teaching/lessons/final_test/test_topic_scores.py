@@ -1,6 +1,6 @@
 """The result of a test for each lesson that explains an answer."""
 
-from raftviz.teaching.lessons.answers import result_of_test
+from raftviz.teaching.lessons.running.answers import result_of_test
 from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import lesson
 

@@ -9,7 +9,7 @@ import re
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.catalog import lessons_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import lessons_in, shipped_folder
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 

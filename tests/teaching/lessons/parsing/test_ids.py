@@ -5,7 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.parsing.outline import id_from, split_title
+from raftviz.teaching.lessons.model.ids import id_from
+from raftviz.teaching.lessons.parsing.outline import split_title
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 
 

@@ -5,7 +5,7 @@ from textwrap import indent
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.lessons.authoring.checker import check_lesson
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.classes.prepared_slides import prepared

@@ -7,7 +7,15 @@ from fractions import Fraction
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.markup.markdown import (
+    is_lesson_link,
+    is_safe_link,
+    is_safe_picture,
+    markdown,
+    references,
+    words_in,
+)
+from raftviz.teaching.lessons.model.blocks import (
     Bugfix,
     Hint,
     LessonAction,
@@ -18,16 +26,8 @@ from raftviz.teaching.lessons.blocks import (
     ViewDirective,
     WritingTask,
 )
-from raftviz.teaching.lessons.parsing.markdown import (
-    is_lesson_link,
-    is_safe_link,
-    is_safe_picture,
-    markdown,
-    references,
-    words_in,
-)
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.parser import MAX_SIZE, decode_lesson, read_lesson
-from raftviz.teaching.lessons.questions import Question
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.work_counter import work_of
 

@@ -15,7 +15,7 @@ from PySide6.QtCore import QBuffer, QByteArray, QIODevice
 from PySide6.QtGui import QImage, QImageWriter
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.parsing.pictures import PictureError, pixels_of_svg, with_pictures
 from tests.teaching.lessons.sample_lessons import HEAD

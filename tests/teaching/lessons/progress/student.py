@@ -4,12 +4,10 @@ import random
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import Solution
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import (
-    Evidence,
-)
+from raftviz.teaching.lessons.model.blocks import Solution
+from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work

@@ -5,11 +5,11 @@ from pathlib import Path
 import pytest
 
 from raftviz.compat.archived_lessons import archived_ids, archived_text
-from raftviz.teaching.lessons.editions import archived_edition, edition_of, work_keys
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonText
+from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of, work_keys
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.carried_places import find_place, left_step
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_hunts import BUGS
 

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonText, final_test_source
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress import class_report as reports
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonText, final_test_source
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import HEAD
 

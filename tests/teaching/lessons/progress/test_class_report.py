@@ -5,14 +5,14 @@ from pathlib import Path
 import pytest
 
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.answers import belief_text, implied_beliefs, result_of_test
-from raftviz.teaching.lessons.catalog import read_file
-from raftviz.teaching.lessons.final_test.numbers import name_of_test, question_id
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import read_file
+from raftviz.teaching.lessons.library.source import final_test_source
+from raftviz.teaching.lessons.model.final_test_numbers import name_of_test, question_id
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.class_report import LessonReport, class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.answers import belief_text, implied_beliefs, result_of_test
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.teaching.lessons.source import final_test_source
 from tests.teaching.lessons.sample_lessons import HEAD, lesson, start_lesson
 
 BODY = """

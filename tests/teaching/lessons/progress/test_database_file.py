@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress import database_file
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore

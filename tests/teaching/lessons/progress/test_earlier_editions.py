@@ -13,18 +13,18 @@ from raftviz.resources import asset_path
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
-from raftviz.teaching.lessons.catalog import find_lesson, names_of, read_file
-from raftviz.teaching.lessons.editions import edition_of
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson, names_of, read_file
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import lesson_summary
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.course import Course, CourseItem
-from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.practice.schedule import standings
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import make_version_4

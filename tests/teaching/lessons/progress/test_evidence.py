@@ -7,10 +7,9 @@ import attrs
 import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import (
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.source import final_test_source
+from raftviz.teaching.lessons.model.evidence import (
     Attempt,
     Evidence,
     Forfeit,
@@ -18,11 +17,12 @@ from raftviz.teaching.lessons.progress.evidence import (
     TimedAction,
     step_ids,
 )
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.teaching.lessons.source import final_test_source
 from tests.teaching.lessons.progress.student import NO, TWO_STEPS, YES, Student, results
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE, lesson
 

@@ -9,7 +9,8 @@ import attrs
 import pytest
 
 from raftviz.compat.archived_lessons import archived_text
-from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary
+from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.parsing.outline import lesson_summary
 from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.course import shipped_lessons

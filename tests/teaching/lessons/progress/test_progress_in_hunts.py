@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress
 from tests.teaching.lessons.progress.guided_hunts import GUIDED, guided_progress
 

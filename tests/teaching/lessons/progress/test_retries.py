@@ -3,10 +3,10 @@
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import replay
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.step_progress import Poll
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_hunts import hunt

@@ -8,8 +8,8 @@ import pytest
 
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.lessons.catalog import all_lessons, find_lesson, names_of, read_file
-from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, names_of, read_file
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
 
 pytestmark = pytest.mark.usefixtures("first_edition_course")

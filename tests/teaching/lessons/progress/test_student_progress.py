@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.catalog import all_lessons
-from raftviz.teaching.lessons.final_test.numbers import ids_of_test
-from raftviz.teaching.lessons.parsing.outline import LessonIds
-from raftviz.teaching.lessons.progress.evidence import Forfeit
+from raftviz.teaching.lessons.library.catalog import all_lessons
+from raftviz.teaching.lessons.model.evidence import Forfeit
+from raftviz.teaching.lessons.model.final_test_numbers import ids_of_test
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from tests.course import shipped_lessons

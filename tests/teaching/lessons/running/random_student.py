@@ -10,9 +10,9 @@ from contextlib import suppress
 from random import Random
 
 from raftviz.core.sim.actions.action import ActionError
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.running.attempts import feedback_of
 from raftviz.teaching.lessons.running.runner import LessonRun

@@ -16,9 +16,9 @@ from raftviz.core.sim.actions.types import (
     SetLoss,
     Timeout,
 )
-from raftviz.teaching.lessons.answers import implied_beliefs
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.running.answers import implied_beliefs
 from raftviz.teaching.lessons.running.explanations import fits_explanation
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, FIVE, lesson, start_lesson
 

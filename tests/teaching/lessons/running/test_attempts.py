@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.sim.actions.types import Crash, Elect, Request, Timeout
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.attempts import ACT_NOW, AttemptFeedback, feedback_of
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.running.wanderer import act_and_watch, outlook_of

@@ -11,8 +11,8 @@ from raftviz.core.sim.units import ms
 from raftviz.files.session_file import SessionLoader
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import check_lesson
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.challenge import ActionCount, solution_text
 from raftviz.teaching.lessons.running.runner import LessonRun

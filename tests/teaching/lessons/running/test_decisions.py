@@ -14,15 +14,15 @@ from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.authoring.templates import decision_for
+from raftviz.teaching.lessons.exercises.rounds import round_lesson, round_step
 from raftviz.teaching.lessons.final_test.question import lesson_text
+from raftviz.teaching.lessons.model.evidence import Attempt, Evidence
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
-from raftviz.teaching.lessons.rounds import round_lesson, round_step
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, shared_step
 from raftviz.teaching.rounds.round import draw_round

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.teaching.lessons.passages import folded_line
+from raftviz.teaching.lessons.model.passages import folded_line
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps, walk_step
 from tests.course import shipped_lessons

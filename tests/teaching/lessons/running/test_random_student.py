@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import read_file
+from raftviz.teaching.lessons.library.catalog import read_file
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.teaching.lessons.running.random_student import RandomStudent

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Delivered
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.deciding_event import late_stop
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.sample_lessons import HEAD, start_lesson

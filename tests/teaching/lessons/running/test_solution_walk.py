@@ -2,9 +2,9 @@
 
 import pytest
 
-from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from tests.teaching.lessons.sample_lessons import HEAD

@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.types import Copy, Crash, Elect, Partition, Restart
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.puzzles import puzzle_lesson
+from raftviz.teaching.lessons.exercises.puzzles import puzzle_lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import TaskResult, task_result
 from raftviz.teaching.lessons.running.trials import action_of, solution_of

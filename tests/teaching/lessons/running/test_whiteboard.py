@@ -12,7 +12,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import stop_pages
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run

@@ -10,7 +10,7 @@ from raftviz.core.scenario.syntax_tree import RunFor, RunUntilCondition
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import next_command, possible_moves, reachable
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.trials import (

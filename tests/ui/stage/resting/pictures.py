@@ -6,9 +6,9 @@ import attrs
 
 from raftviz.core.explain.point import resting_point
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.editions import UNSTORED
+from raftviz.teaching.lessons.exercises.rounds import round_lesson
+from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.rounds.round import draw_round, tempting_answer
 from raftviz.tools.consequences.consequence import find_consequence

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from raftviz.teaching.lessons.pointers import read_pointer
+from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.theme.theme import THEMES, contrast
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame

@@ -5,7 +5,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.teaching.classes.console import Console
 from tests.ui.teaching.classes.class_window import begin, one_screen, person, press, projected
 from tests.ui.teaching.classes.slide_editing import question_dialog, write_question

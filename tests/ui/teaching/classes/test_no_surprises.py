@@ -13,7 +13,7 @@ from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QWidget
 from raftviz.cli.run_source import RunSource
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.teaching.classes import exports
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog

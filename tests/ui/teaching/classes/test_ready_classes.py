@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.teaching.classes.class_plan import ENDING, read_plan
-from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from tests.teaching.classes.prepared_slides import prepared
 from tests.ui.teaching.classes.class_window import begin, person
 from tests.ui.teaching.classes.slide_editing import choose

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QAbstractButton, QSpinBox
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.homework.own_question import WrittenQuestion
 from raftviz.teaching.lessons.final_test.links import link_of
-from raftviz.teaching.lessons.final_test.numbers import Selection
+from raftviz.teaching.lessons.model.final_test_numbers import Selection
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog, quiz_slide

@@ -6,8 +6,8 @@ import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QSlider, QWidget
 
+from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
-from raftviz.ui.teaching.lessons.slide_column import SlideColumn
 from tests.ui.teaching.classes.class_votes import DECISION, ask, decide
 from tests.ui.teaching.classes.class_window import next_stop, one_screen, person, projected, type_at
 from tests.ui.user import Person

@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
+from raftviz.ui.teaching.lessons.column.scrolling import StepArea
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
-from raftviz.ui.teaching.lessons.scrolling import StepArea
 from tests.ui.teaching.classes.class_votes import (
     DECISION,
     ask,

@@ -7,11 +7,11 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.compat.archived_lessons import archived_text
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.teaching.classes import class_window
 from tests.ui.teaching.classes.class_window import dialog_of, press, to_next_stop
 from tests.ui.user import Person

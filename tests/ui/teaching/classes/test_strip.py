@@ -7,9 +7,9 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.classes.story_lesson import lesson_obstacle
-from raftviz.teaching.lessons.catalog import shipped_folder
-from raftviz.teaching.lessons.final_test.numbers import NEW_TESTS
-from raftviz.teaching.lessons.source import final_test_source
+from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.source import final_test_source
+from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.ui.base.files.controller import KEPT
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import as_sentence

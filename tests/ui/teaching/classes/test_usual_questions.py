@@ -10,7 +10,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slider_stops import sliders_of
 from raftviz.teaching.classes.what_if.fresh_cluster import size_sentence
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.shell.presenter.demo_bar import DemoBar
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.other_runs import FROM_THE_START, GOING_BACK

@@ -4,7 +4,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from raftviz.core.session.selection import PickedServer
-from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import shipped_folder
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from tests.ui.teaching.classes.class_window import click_remote, press

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore

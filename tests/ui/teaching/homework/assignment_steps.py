@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.blocks import Solution
+from raftviz.teaching.lessons.model.blocks import Solution
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow

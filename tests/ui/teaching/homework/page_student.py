@@ -3,7 +3,7 @@
 from PySide6.QtWidgets import QPushButton
 
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.lessons.step_navigation import StepButtons
+from raftviz.ui.teaching.lessons.column.step_navigation import StepButtons
 from tests.ui.user import Person
 
 

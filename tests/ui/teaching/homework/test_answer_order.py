@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.teaching.homework.assignment import read_assignment
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.answering import give_answer
 from tests.ui.teaching.homework.homework_window import ASSIGNMENT, open_item, person
 from tests.ui.user import Person

@@ -16,7 +16,7 @@ from raftviz.ui.teaching.classes.console import note_of
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
+from raftviz.ui.teaching.lessons.questions.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_form import PageForm
 from tests.ui.teaching.homework.homework_window import (
     identify,
@@ -51,12 +51,12 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
 
 
 def crash(person: Person, *, wrong_server: bool) -> None:
-    session = person.window.context.session
+    controller = person.window.context.controller
     leader = person.leader().server.id
     if wrong_server:
         running = (at for at, host in person.state.hosts.items() if host.is_up and at != leader)
-        session.dispatch(Crash(next(running)))
-    session.dispatch(Crash(leader))
+        controller.dispatch(Crash(next(running)))
+    controller.dispatch(Crash(leader))
 
 
 @pytest.mark.long
@@ -97,7 +97,7 @@ def test_resuming_keeps_the_point_of_a_task_and_gives_no_second_try(person: Pers
 def test_an_answer_that_is_stored_as_wrong_is_not_called_no_mistake(person: Person) -> None:
     open_item(person, 1)
     person.window.lessons.steps.answer(0)
-    person.window.context.session.dispatch(Crash(2))
+    person.window.context.controller.dispatch(Crash(2))
     assert NO_MISTAKE not in Student(person).card.verdict.text()
 
 

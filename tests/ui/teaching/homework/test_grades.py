@@ -16,7 +16,7 @@ from raftviz.teaching.homework.grade_table import as_csv
 from raftviz.teaching.homework.gradebook import FileChoice
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.hand_in import evidence_of, submission_of
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun

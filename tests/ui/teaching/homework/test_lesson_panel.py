@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QLabel
 
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
+from raftviz.ui.teaching.lessons.column.step_navigation import StepIndicator
 from tests.ui.teaching.homework.homework_window import (
     answer,
     click_show_me,

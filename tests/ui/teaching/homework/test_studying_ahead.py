@@ -7,8 +7,8 @@ import pytest
 
 from raftviz.compat.archived_lessons import first_edition
 from raftviz.teaching.homework.hand_in import submission_of
+from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonText
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.item_list import ItemList
 from tests.ui.teaching.homework.homework_window import open_item, shown, state

@@ -10,9 +10,9 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.packing import packed
-from raftviz.teaching.lessons.progress.evidence import is_task_id
+from raftviz.teaching.lessons.model.evidence import is_task_id
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.homework_step import first_tries
+from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from tests.teaching.homework.graded_class import HEAD
 from tests.teaching.homework.sample_assignments import as_page, with_lessons
 from tests.teaching.lessons import point_lessons

@@ -5,7 +5,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
 from raftviz.ui.stage.ring.dialogs import ActPrompt
-from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from tests.ui.user import Person
 
 

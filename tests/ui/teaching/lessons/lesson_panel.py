@@ -5,11 +5,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.sim.actions.types import Crash
-from raftviz.teaching.lessons.editions import work_keys
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.ui.base.widgets.buttons import OptionButton
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.panel import LessonPanel
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.user import Person
 
 

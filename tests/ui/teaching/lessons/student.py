@@ -6,12 +6,12 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.markdown import rich_sentences
-from raftviz.ui.teaching.lessons.panel import LessonPanel
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow
 

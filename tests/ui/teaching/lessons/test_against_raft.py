@@ -16,8 +16,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.stories.story import SideStory, StoryStops
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
-from raftviz.ui.teaching.lessons.against_raft_cards import AGAINST_RAFT, AgainstRaftCard
-from raftviz.ui.teaching.lessons.against_raft_story import story_against_raft
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT, AgainstRaftCard
+from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 from tests.teaching.lessons.sample_lessons import lesson_file, start_lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.lesson_panel import click, panel, play, words
@@ -185,7 +185,7 @@ def person(shared_window: SharedWindow) -> Person:
 def win(person: Person, path: str) -> None:
     assert person.window.lessons.open(path)
     for move in (Elect(2, (3,)), Elect(4, (1,))):
-        person.window.context.session.dispatch(move)
+        person.window.context.controller.dispatch(move)
         play(person)
 
 

@@ -15,8 +15,8 @@ from raftviz.raft.variants import PROGRESS, VARIANTS
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
-from raftviz.ui.teaching.lessons.mistake_cards import BeliefCard
-from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow

@@ -12,10 +12,10 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.catalog import LessonFile
+from raftviz.teaching.lessons.library.catalog import LessonFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.course import shipped_lessons
 from tests.teaching.lessons.progress.guided_hunts import guided_progress
 from tests.teaching.lessons.sample_hunts import BUGS, HEAD, QUESTIONS, TASK, explained_bugs

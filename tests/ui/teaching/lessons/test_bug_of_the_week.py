@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons import weekly_bug
+from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.ui.user import Person, SharedWindow
 
@@ -59,6 +59,6 @@ def test_the_comparison_shows_an_effect_of_each_bug(person: Person, week: int) -
     assert lessons.open(f"bug-of-the-week-2027-{week}")
     lessons.steps.go(4)
     lessons.steps.compare_runs()
-    beside = person.window.context.session.comparing.beside
+    beside = person.window.context.controller.comparing.beside
     assert beside is not None
     assert len(beside.comparison) >= 2  # the first difference is the action that enabled the bug

@@ -11,8 +11,8 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.ui.teaching.lessons.cards import ActionCounter
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.ui.teaching.lessons.cards.boxes import ActionCounter
 from tests.teaching.lessons.sample_lessons import shipped_ids
 from tests.ui.teaching.lessons.challenge_window import place, type_action, words
 from tests.ui.user import Person, SharedWindow

@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.lessons.panel import LessonPanel
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

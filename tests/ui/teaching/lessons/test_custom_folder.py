@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QFileDialog, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.writing.own_lessons import MyLessonsDialog
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.base.files.file_dialogs import choose_file, file_dialog

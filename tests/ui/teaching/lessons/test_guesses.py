@@ -5,8 +5,8 @@ import pytest
 from raftviz.core.explain.decision_text import answer_line
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.editions import edition_of
-from raftviz.ui.teaching.lessons.question_card import ONLY_A_GUESS, PredictCard
+from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.ui.teaching.lessons.questions.question_card import ONLY_A_GUESS, PredictCard
 from tests.ui.teaching.lessons.lesson_panel import words
 from tests.ui.user import open_window
 

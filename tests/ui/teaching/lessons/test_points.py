@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, panel

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.sim.actions.types import Crash, Elect, ReachVoters, Restart
-from raftviz.ui.teaching.lessons.result_card import ResultCard
+from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import lesson_file
 from tests.ui.teaching.lessons.student import at_step, look_ahead

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.lessons.proof_card import ProofCard
+from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from tests.teaching.lessons.running.sample_tasks import BOARD
 from tests.teaching.lessons.sample_hunts import HEAD, QUESTIONS, TASK
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson_file

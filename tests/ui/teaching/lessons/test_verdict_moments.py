@@ -11,7 +11,7 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.ui.base.theme.theme import LIGHT

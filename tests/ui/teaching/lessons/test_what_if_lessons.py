@@ -9,7 +9,7 @@ from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.parsing.futures_tasks import DRAW_TIMERS
+from raftviz.teaching.lessons.running.futures_goals import DRAW_TIMERS
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.teaching.lessons.sample_lessons import FIVE
 from tests.ui.panels.cluster_settings.value_input import type_value

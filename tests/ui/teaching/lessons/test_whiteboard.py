@@ -9,13 +9,13 @@ from raftviz.core.session.selection import PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import variant_named
-from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
 from raftviz.ui.stage.logs.widget import LogsView
-from raftviz.ui.teaching.lessons.cards import TaskCard
+from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
 from tests.core.explain.moments import after
 from tests.teaching.lessons.running.sample_tasks import PATH
 from tests.ui.teaching.lessons.lesson_panel import panel

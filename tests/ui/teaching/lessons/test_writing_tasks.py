@@ -15,8 +15,8 @@ from raftviz.teaching.write_raft.exercises import SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.lessons.cards import WritingCard, WritingLink
-from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.ui.teaching.lessons.cards.boxes import WritingCard, WritingLink
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.write_raft.controller import LabController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.extras.check.recorded_result import recorded_result

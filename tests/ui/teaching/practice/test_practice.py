@@ -7,14 +7,14 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.exercises.rounds import round_lesson
 from raftviz.teaching.lessons.progress.review_store import Review
-from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.practice.schedule import Mastery
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.shell.lesson_view.bars import LessonBar
-from raftviz.ui.teaching.lessons.cards import TaskCard
+from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -51,7 +51,7 @@ def main_button(person: Person) -> QAbstractButton:
 def make_moves(person: Person, *moves: str) -> None:
     scenario = "\n".join(("raft 1", "cluster 5", "whiteboard on", *moves))
     for move in parse_scenario(scenario).statements[1:]:
-        person.window.context.session.dispatch(move.statement.act)
+        person.window.context.controller.dispatch(move.statement.act)
         person.wait(20, frames=100)
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.files.page_file import PageOpening, unpacked
-from raftviz.teaching.lessons.catalog import find_lesson, read_with_pictures
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_with_pictures
 from raftviz.teaching.lessons.sharing.shared_run import (
     SharedRun,
     shared_session,

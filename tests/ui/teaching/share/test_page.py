@@ -21,8 +21,8 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_session
 from raftviz.raft.variants import VARIANTS
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.blocks import Notes
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.model.blocks import Notes
 from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.stage.ring import glyphs

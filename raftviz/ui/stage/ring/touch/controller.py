@@ -8,16 +8,16 @@ from raftviz.ui.stage.ring.ask_again import AskButtons
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
-def connect_pointer(session: SessionController, canvas: ClusterCanvas) -> None:
+def connect_pointer(controller: SessionController, canvas: ClusterCanvas) -> None:
     """Perform the user's actions in a diagram. While the mouse holds an object, it does not move on."""
-    canvas.acted.connect(session.dispatch)
-    canvas.offer_taken.connect(session.take)
-    canvas.picked.connect(session.select)
-    canvas.pointer.can_perform = lambda kind: not session.session.obstacle(kind)
-    canvas.pointer.held.connect(lambda is_held: session.hold(inf if is_held else 0))
+    canvas.acted.connect(controller.dispatch)
+    canvas.offer_taken.connect(controller.take)
+    canvas.picked.connect(controller.select)
+    canvas.pointer.can_perform = lambda kind: not controller.session.obstacle(kind)
+    canvas.pointer.held.connect(lambda is_held: controller.hold(inf if is_held else 0))
 
     def can_ask() -> bool:
-        shown = session.session
+        shown = controller.session
         is_current = canvas.branch is shown.branch
         return is_current and not (shown.staging.is_slide or shown.obstacle(Wake))
 

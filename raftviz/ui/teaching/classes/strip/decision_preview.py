@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.session import Session
 from raftviz.teaching.classes.moments import ShownMoment
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 from raftviz.tools.consequences.consequence import Kind, find_consequence
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps

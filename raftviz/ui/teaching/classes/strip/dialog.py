@@ -22,7 +22,7 @@ from raftviz.teaching.classes.story import Story, StoryChange, starting_story
 from raftviz.teaching.classes.story_backup import StoryBackup, StoryPlace
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft
 from raftviz.teaching.classes.story_lesson import saving_lesson
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.ui.base.files.controller import DocumentController, Then, nothing
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -42,8 +42,8 @@ from raftviz.ui.teaching.classes.strip.edits import StoryEdit, StoryEdits
 from raftviz.ui.teaching.classes.strip.options import choice_edit, fill_options
 from raftviz.ui.teaching.classes.strip.stop_card import ScaledPicture, StopCard
 from raftviz.ui.teaching.classes.strip.stop_row import StopRow
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.question_chooser import QuestionChooser
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.polls.question_chooser import QuestionChooser
 
 PLAYED = "What you have played"
 VOTE_REMOVED = "This change has removed a vote. Undo restores it."
@@ -73,7 +73,7 @@ class StoryStrip(Dialog):
         self._saved, self._lesson_name, self._news = draft, "", ""
         self._place, self._unedited = place, None if is_restored else draft
         self._filing = context.get(DocumentController)
-        self.edits = StoryEdits(draft, context.session.clock, self)
+        self.edits = StoryEdits(draft, context.controller.clock, self)
         self.picture, self.row = ScaledPicture(), StopRow(context, draft, self)
         self.message = text_label()
         self.message.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)

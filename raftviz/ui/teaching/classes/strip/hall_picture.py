@@ -17,10 +17,10 @@ from raftviz.teaching.classes.slide_text import (
     step_number,
 )
 from raftviz.teaching.classes.stop_pages import longest_log
-from raftviz.teaching.lessons.blocks import Prose
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.parsing.markdown import without_markup
-from raftviz.teaching.lessons.sharing.paper_text import slide_question
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.paper_text import slide_question
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
@@ -34,11 +34,11 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.slide_outline import SlideOutline
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
+from raftviz.ui.teaching.lessons.column.step_page import ALONE_SCALE, SLIDE_SCALE
+from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
-from raftviz.ui.teaching.lessons.slide_column import ColumnSizes, SlideColumn, shared_sizes
-from raftviz.ui.teaching.lessons.step_page import ALONE_SCALE, SLIDE_SCALE
-from raftviz.ui.teaching.lessons.step_widgets import StepWidgets
 from raftviz.ui.teaching.share.figure_painter import paint_figure
 
 HALL_SIZE = QSize(1280, 606)
@@ -78,7 +78,7 @@ class HallPicture(QFrame):
             context.get(Stage).theme, stroke=PROJECTOR.stroke, text_scale=scale
         )
         self._font_scale = scale / word_scale()
-        self._widgets = StepWidgets(context.get(LessonController), context.session)
+        self._widgets = StepWidgets(context.get(LessonController), context.controller)
         self._widgets.theme = self._theme
         self._stages, self._caption = (Stage(), Stage()), Caption()
         for stage in self._stages:
@@ -94,7 +94,7 @@ class HallPicture(QFrame):
         self.setFixedSize(HALL_SIZE)
         self.ensurePolished()  # The style sheet would restore the earlier fonts.
         self._caption.enlarge(CAPTION_SCALE * self._font_scale)
-        self._level = context.session.level
+        self._level = context.controller.level
         self._outlines: SlideOutlines | None = None
         self._measured: tuple[tuple[object, ...], ColumnSizes] | None = None
 

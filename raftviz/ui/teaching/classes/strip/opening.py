@@ -16,7 +16,7 @@ from raftviz.teaching.classes.slides import lesson_slide
 from raftviz.teaching.classes.story import Story
 from raftviz.teaching.classes.story_backup import StoryBackup, StoryPlace
 from raftviz.teaching.classes.story_draft import Drafting, StoryDraft, played_story, reading_story
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
@@ -25,12 +25,12 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog, is_plain
 from raftviz.ui.teaching.classes.strip.dialog import PLAYED, StoryStrip, description_of
 from raftviz.ui.teaching.classes.what_if.kept_slide import picture_settings, what_if_title
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 
 def _sources(context: AppContext, plans: ClassPlans) -> dict[str, Callable[[], Drafting]]:
     """Pause the run, and return what a new slide can show of it. The usual choice comes first."""
-    controller, lessons = context.session, context.get(LessonController)
+    controller, lessons = context.controller, context.get(LessonController)
     controller.pause()
     session, run = context.get(DocumentController).session, lessons.run
     show = plans.show if plans.show and plans.show.is_visible else None
@@ -100,7 +100,7 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
         "Reading the story …",
         reading(),
         done=show,
-        failed=lambda error: context.session.show_status(f"The story was not kept: {error}."),
+        failed=lambda error: context.controller.show_status(f"The story was not kept: {error}."),
         failures=(SlideError,),
     )
 

@@ -5,7 +5,7 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QPainter, QPaint
 from PySide6.QtWidgets import QFrame, QPlainTextEdit, QPushButton, QWidget
 
 from raftviz.teaching.classes.story import Story
-from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.stylesheet import set_style_property

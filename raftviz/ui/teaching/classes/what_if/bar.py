@@ -55,7 +55,7 @@ class WhatIfBar(QWidget):
 
     def __init__(self, context: AppContext, detours: Detours, stage: Stage) -> None:
         super().__init__()
-        self._controller, self._detours, self._stage = context.session, detours, stage
+        self._controller, self._detours, self._stage = context.controller, detours, stage
         show = context.get(ClassPlans).show
         assert show is not None
         self._context, self._show = context, show
@@ -102,15 +102,20 @@ class WhatIfBar(QWidget):
         self._column = column_layout(self, self.line, margins=0, spacing=2)
         detours.choice_wanted.connect(self._offer_questions)
         detours.offers_wanted.connect(self._offer)
-        for moved in (context.session.state_changed, pointer.changed, show.slide_shown, show.ended):
+        for moved in (
+            context.controller.state_changed,
+            pointer.changed,
+            show.slide_shown,
+            show.ended,
+        ):
             moved.connect(self._end_choice)
         self._watch(stage)
         detours.changed.connect(self._show_answers)
         for signal in (
             detours.changed,
             pointer.changed,
-            context.session.state_changed,
-            context.session.playback_changed,
+            context.controller.state_changed,
+            context.controller.playback_changed,
         ):
             signal.connect(self._follow)
         self._follow()

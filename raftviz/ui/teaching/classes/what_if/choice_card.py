@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, WrappingButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch, has_words
-from raftviz.ui.teaching.lessons.page_zoom import scales_from
+from raftviz.ui.teaching.lessons.cards.page_zoom import scales_from
 
 HINT = "Choose a number, or type to find a choice or slide."
 IMPOSSIBLE = "“{}” is not possible here."

@@ -30,7 +30,7 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stories.player import StoryPlayer
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 BACK = "Back to the slide"
 SAFEGUARD_OFF, RULE_CHANGED = "A safeguard is off", "A rule is changed"
@@ -89,7 +89,7 @@ class Detours(QObject):
         parent: QObject,
     ) -> None:
         super().__init__(parent)
-        self._controller, self._modes = context.session, context.modes
+        self._controller, self._modes = context.controller, context.modes
         self.is_presented, self.is_voting = is_presented, is_voting
         self.is_choosing = False
         """Whether a screen shows the choices of *What if…*."""
@@ -108,7 +108,9 @@ class Detours(QObject):
         self.revealed: frozenset[Topic] = frozenset()
         self.answers: PositionAnswers | None = None
         self._solved: object = None
-        self._solver = BackgroundSteps(self, context.session.clock, self._fail, (NoPositionError,))
+        self._solver = BackgroundSteps(
+            self, context.controller.clock, self._fail, (NoPositionError,)
+        )
         self._controller.acting.connect(self._before_action)
         for signal in (self._controller.state_changed, self._controller.playback_changed):
             signal.connect(self._follow)

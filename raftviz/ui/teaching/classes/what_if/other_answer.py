@@ -4,7 +4,7 @@ from functools import partial
 
 from raftviz.core.session.detour import Detour
 from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
-from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer

@@ -62,7 +62,7 @@ def shows_sliders(show: SlideShow) -> bool:
 
 def _secrecy(context: AppContext, show: SlideShow, *needed: Detail) -> Secrecy:
     """Hide what the slide has not introduced, but not what only its open question hides."""
-    known, run = context.session.session.spoilers.secrecy, show.shown.run if show.shown else None
+    known, run = context.controller.session.spoilers.secrecy, show.shown.run if show.shown else None
     details = story_details(run) if run and known.hides_conclusions else known.details
     return Secrecy(
         hides_terms=known.hides_terms,
@@ -76,7 +76,7 @@ def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]
 
     For sliders, the position is the start of their timeline.
     """
-    slide, now = show.shown, context.session.session.moment
+    slide, now = show.shown, context.controller.session.moment
     if slide is None or slide.session.history is not now.history:
         return now, 0, now
     if slide.run and (story := slide.run.current.study):
@@ -116,7 +116,7 @@ def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) 
     show.detours.show(detour, f"What if {sent.words} is lost?")
     show.detours.perform(Drop(selector_of(sent.flight)))
     if sent.flight.cause < now.count and not is_flying:
-        context.session.show_caption(f"{GOING_BACK} {capitalized(sent.words)} is lost.")
+        context.controller.show_caption(f"{GOING_BACK} {capitalized(sent.words)} is lost.")
 
 
 def prepared_stories(context: AppContext, show: SlideShow) -> WhatIfOffer:

@@ -79,7 +79,7 @@ class SlidePointer(QObject):
 
     def __init__(self, context: AppContext, detours: Detours) -> None:
         super().__init__(detours)
-        self._controller, self._modes, self._detours = context.session, context.modes, detours
+        self._controller, self._modes, self._detours = context.controller, context.modes, detours
         self.is_active = False
         self.name = ""
         self.page = BarPage()

@@ -12,7 +12,7 @@ from raftviz.core.reference.catalogue.suppositions import (
 from raftviz.core.reference.rulebook import fired
 from raftviz.raft.variants.proofs.arguments import ON_ALL_SERVERS
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 
 USUAL_CHANGES = (
     LONGEST_LOG, "many_votes", TWO_COPIES, "commit_needs_all", "ack_before_commit", "stale_term_accepted",

@@ -11,7 +11,7 @@ from PySide6.QtGui import QPaintDevice, QPainter
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
@@ -66,7 +66,7 @@ section {{ break-inside: avoid; }}
 """
 
 
-def write_handout(lesson: model.Lesson, path: Path, *, answers: bool) -> None:
+def write_handout(lesson: Lesson, path: Path, *, answers: bool) -> None:
     """Write the handout of a lesson. See ``write_class_handout``."""
     write_class_handout(lesson.title, _parts_of(lesson), path, answers=answers, is_brief=False)
 
@@ -83,12 +83,12 @@ def write_class_handout(
     write_atomically(path, result_of(steps))
 
 
-def handout(lesson: model.Lesson, *, answers: bool = False) -> str:
+def handout(lesson: Lesson, *, answers: bool = False) -> str:
     """Return the handout of a lesson as HTML. Raises ScriptError."""
     return result_of(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
 
 
-def ask_for_handout(context: AppContext, lesson: model.Lesson) -> None:
+def ask_for_handout(context: AppContext, lesson: Lesson) -> None:
     """Ask for a file name, and save the handout of a lesson."""
     _ask(context, lesson.title, _parts_of(lesson), lesson.name)
 
@@ -100,7 +100,7 @@ def ask_for_class_handout(
     _ask(context, title, parts, "handout", is_class=not is_homework)
 
 
-def _parts_of(lesson: model.Lesson) -> list[HandoutPart]:
+def _parts_of(lesson: Lesson) -> list[HandoutPart]:
     return [HandoutPart(lesson.title, (lesson, range(len(lesson.steps))))]
 
 
@@ -115,7 +115,7 @@ def _ask(
     kinds = _FILE_TYPES | (_LONG_FILE_TYPES if is_class else {})
 
     def saving(path: Path, *, answers: bool, is_brief: bool) -> Generator[None, None, None]:
-        detailed = [attrs.evolve(part, level=context.session.level) for part in parts]
+        detailed = [attrs.evolve(part, level=context.controller.level) for part in parts]
         data = yield from _exporting(
             title, detailed, path.suffix, answers=answers, is_brief=is_brief
         )
@@ -123,7 +123,7 @@ def _ask(
 
     def report(error: Exception) -> None:
         message = f"The handout could not be created. The lesson has an error: {error}"
-        context.session.show_status(with_full_stop(message))
+        context.controller.show_status(with_full_stop(message))
 
     def save(path: Path) -> None:
         kind = dialog.selectedNameFilter()

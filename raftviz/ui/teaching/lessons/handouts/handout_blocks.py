@@ -16,8 +16,8 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     Bugfix,
     GraphTask,
@@ -29,10 +29,10 @@ from raftviz.teaching.lessons.blocks import (
     Task,
     WritingTask,
 )
-from raftviz.teaching.lessons.parsing.markdown import without_markup
-from raftviz.teaching.lessons.pointing import targets_of
-from raftviz.teaching.lessons.questions import Question
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.pointing import targets_of
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.write_raft.exercises import exercise_of
 from raftviz.teaching.write_raft.starting_code import starting_code_of
 from raftviz.ui.base.theme.theme import LIGHT
@@ -48,7 +48,7 @@ CODE_LINES = 6
 _MOST_MESSAGES = 4
 
 
-def needs_selection(step: model.LessonStep) -> bool:
+def needs_selection(step: LessonStep) -> bool:
     """Return whether a step sends students to *Selection*."""
     return any("(view:inspector)" in block.text for block in step.all(Prose))
 
@@ -75,7 +75,7 @@ def text_html(markdown: str, pictures: Mapping[str, str] | None = None) -> str:
     return re.sub(r"</?a\b[^>]*>", "", rich_text(markdown, LIGHT, pictures or {}))
 
 
-def block_html(block: Block, lesson: model.Lesson) -> str:
+def block_html(block: Block, lesson: Lesson) -> str:
     """Return the HTML of a text or a task. For all other blocks, return an empty text."""
     text = on_paper(block)
     if isinstance(block, GraphTask):

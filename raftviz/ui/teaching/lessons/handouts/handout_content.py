@@ -23,9 +23,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
-from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.answers import answer_words, correct_words
-from raftviz.teaching.lessons.blocks import (
+from raftviz.teaching.lessons.model.blocks import (
     Block,
     PlayedAction,
     Prose,
@@ -33,12 +31,14 @@ from raftviz.teaching.lessons.blocks import (
     Task,
     WritingTask,
 )
-from raftviz.teaching.lessons.final_test.numbers import MAX_NUMBER, number_of_test
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.model.final_test_numbers import MAX_NUMBER, number_of_test
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep, uses_cluster
+from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.running.answers import answer_words, correct_words
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     CODE_LINES,
@@ -76,7 +76,7 @@ class HandoutPart:
     """
 
     title: str
-    content: tuple[model.Lesson, range] | SharedRun | ExportedPicture | None
+    content: tuple[Lesson, range] | SharedRun | ExportedPicture | None
     note: str = ""
     level: Details = USUAL_DETAILS
     """The level of detail to which a lesson adds its own details."""
@@ -184,7 +184,7 @@ class _Composer:
         self.solutions.add(text_html(part.note))
 
     def _add_lesson(
-        self, lesson: model.Lesson, numbers: range, level: Details
+        self, lesson: Lesson, numbers: range, level: Details
     ) -> Generator[None, None, None]:
         solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1, level)
         # All generated tests have the part and the minutes of the final test, even two rounds.
@@ -202,8 +202,8 @@ class _Composer:
 
     def _add_step(
         self,
-        lesson: model.Lesson,
-        step: model.LessonStep,
+        lesson: Lesson,
+        step: LessonStep,
         solved: dict[int, StepPart],
         numbers: range,
     ) -> Generator[None, None, None]:
@@ -233,7 +233,7 @@ class _Composer:
             elif block not in public:
                 self.solutions.add(block_html(block, lesson) + solution_html(block))
             else:
-                if isinstance(block, Task) and model.uses_cluster(block) and part and needs_picture:
+                if isinstance(block, Task) and uses_cluster(block) and part and needs_picture:
                     sheet, needs_picture = sheet + self._new_picture([part.start.moment]), False
                 sheet += block_html(block, lesson)
                 sheet += empty_lines(CODE_LINES) if isinstance(block, WritingTask) else ""
@@ -243,7 +243,7 @@ class _Composer:
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier
 
-    def _add_omitted(self, block: Block, lesson: model.Lesson, answer: Answer | None) -> None:
+    def _add_omitted(self, block: Block, lesson: Lesson, answer: Answer | None) -> None:
         """Add a block to the solutions. Keep a question for the end of the sheets."""
         if isinstance(block, Question):
             question = answer.question if answer else block
@@ -349,7 +349,7 @@ class _Composer:
         self.sheets.add(html)
 
 
-def _is_slide(lesson: model.Lesson) -> bool:
+def _is_slide(lesson: Lesson) -> bool:
     """Return whether a lesson only wraps the sliders of a slide, and repeats its title."""
     first, *others = lesson.steps
     return not others and first.is_only_study and first.title == lesson.title
@@ -382,7 +382,7 @@ def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
     return Moment(stretch.history, branch, count, int(asked.time_us))
 
 
-def _for_students(lesson: model.Lesson, step: model.LessonStep, numbers: range) -> list[Block]:
+def _for_students(lesson: Lesson, step: LessonStep, numbers: range) -> list[Block]:
     """Return the texts and tasks of a step that belong on sheets with the steps ``numbers``."""
     # The code of a hidden bug would reveal which rule contains the bug.
     kinds = Task if lesson.hidden_variant else (Task, WritingTask)

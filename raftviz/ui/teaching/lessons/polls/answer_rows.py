@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.fonts import CODE_POINTS, changed_font, mono_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.teaching.lessons.cards import mark_icon
+from raftviz.ui.teaching.lessons.cards.boxes import mark_icon
 
 _RADIUS, _FIELD_PADDING = 8, 14
 _NUMBER_SCALE = 0.8

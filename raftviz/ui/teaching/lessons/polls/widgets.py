@@ -14,8 +14,8 @@ from raftviz.ui.base.widgets.buttons import link_button, option_button
 from raftviz.ui.base.widgets.labels import set_buddy, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
-from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.page_zoom import keep_small
+from raftviz.ui.teaching.lessons.cards.page_zoom import keep_small
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.lessons.polls.vote_keys import VoteKeys
 

@@ -15,7 +15,7 @@ from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions
@@ -45,7 +45,7 @@ class ActionRecorder:
 
     def __init__(self, context: AppContext, lessons: LessonController) -> None:
         self._context = context
-        self._controller = context.session
+        self._controller = context.controller
         self._lessons = lessons
         self._record: RecordedActions | None = None
         self._start = ""
@@ -161,7 +161,7 @@ class RecordedActionsDialog(Dialog):
     """
 
     def __init__(self, context: AppContext, texts: dict[str, str], start: str, step: str) -> None:
-        from raftviz.teaching.lessons.catalog import own_file
+        from raftviz.teaching.lessons.library.catalog import own_file
 
         super().__init__("Recorded actions", context.window, width=560)
         self._context, self._start, self._step = context, start, step
@@ -193,7 +193,7 @@ class RecordedActionsDialog(Dialog):
 
     def _copy(self) -> None:
         QGuiApplication.clipboard().setText(self.kind.currentData())
-        self._context.session.show_status("The actions were copied to the clipboard.")
+        self._context.controller.show_status("The actions were copied to the clipboard.")
         self.accept()
 
     def _write(self) -> None:

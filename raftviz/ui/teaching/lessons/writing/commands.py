@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QFileDialog
 
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
 
 

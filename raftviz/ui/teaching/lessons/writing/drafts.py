@@ -132,7 +132,7 @@ class LessonDrafts(QObject):
                 base, _, text = found.path.read_bytes().decode().split("\n", 2)
                 backup = found.take()
             except (OSError, ValueError):
-                self._context.session.show_status(
+                self._context.controller.show_status(
                     f"Your changes to {path.name} were not restored. "
                     f"{found.path} is damaged, or is open in another window."
                 )

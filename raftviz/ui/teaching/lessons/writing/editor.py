@@ -33,7 +33,7 @@ from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
 from raftviz.ui.teaching.lessons.writing.drafts import NO_COPIES, LessonDrafts, checksum
 from raftviz.ui.teaching.lessons.writing.editor_place import EditorPlace
@@ -86,13 +86,13 @@ class LessonEditor(Dialog):
             return made
 
         def add_task() -> None:
-            insert(templates.task_for(self._context.session.session))
+            insert(templates.task_for(self._context.controller.session))
 
         def add_question() -> None:
-            insert(templates.question_for(self._context.session.session))
+            insert(templates.question_for(self._context.controller.session))
 
         def add_decision() -> None:
-            insert(templates.decision_for(self._context.session.session))
+            insert(templates.decision_for(self._context.controller.session))
 
         def add_point() -> None:
             insert(templates.POINT)
@@ -196,7 +196,7 @@ class LessonEditor(Dialog):
             text = decode_text(data, kind="lesson")
         except (OSError, ScriptError) as error:
             reason = error.message if isinstance(error, ScriptError) else error.strerror or error
-            say = self.say if self.isVisible() else self._context.session.show_open_failure
+            say = self.say if self.isVisible() else self._context.controller.show_open_failure
             say(with_full_stop(f"{path.name} cannot be edited: {reason}"))
             return False
         if path == self.path:

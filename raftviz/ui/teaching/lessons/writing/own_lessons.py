@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QPushButton
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.authoring import templates
+from raftviz.teaching.lessons.library import catalog
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import push_button
@@ -16,7 +16,7 @@ from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.editor import editor_of
 
 FROM_THE_RUN = native_keys(
@@ -55,7 +55,7 @@ def new_lesson(context: AppContext, start: str | None = None, actions: str = "")
 
     ``templates.lesson_from`` describes ``start`` and ``actions``.
     """
-    start = templates.start_of(context.session.session) if start is None else start
+    start = templates.start_of(context.controller.session) if start is None else start
 
     def write(folder: Path) -> tuple[Path, str]:
         path = templates.free_path(folder, "my-lesson")
@@ -73,7 +73,7 @@ def _create(context: AppContext, write: Callable[[Path], tuple[Path, str]]) -> N
     try:
         path, note = write(context.preferences.folder_for_own_files())
     except OSError as error:
-        context.session.show_status(
+        context.controller.show_status(
             f"The lesson was not created ({error.strerror or error}), so choose another folder "
             "in Edit › Settings…"
         )

@@ -15,8 +15,8 @@ from raftviz.cli.lessons import lessons
 from raftviz.cli.run_source import RunSource
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.catalog import find_lesson, read_file, read_with_pictures
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.library.catalog import find_lesson, read_file, read_with_pictures
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.stage import drawing

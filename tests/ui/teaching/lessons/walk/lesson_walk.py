@@ -9,7 +9,7 @@ from unittest.mock import patch
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication
 
-from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.model.pointing import targets_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.screenshot import image_of
 from raftviz.ui.shell.command_actions import CommandActions

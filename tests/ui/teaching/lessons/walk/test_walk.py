@@ -4,8 +4,8 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.catalog import find_lesson
-from raftviz.teaching.lessons.source import LessonText
+from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.ui.shell.lesson_view.resting_pictures import versions_of
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 from tests.course import shipped_lessons

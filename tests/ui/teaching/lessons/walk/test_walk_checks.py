@@ -5,9 +5,9 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.source import LessonText
-from raftviz.ui.teaching.lessons.step_page import StepPage
+from raftviz.ui.teaching.lessons.column.step_page import StepPage
 from tests.course import shipped_lessons
 from tests.ui.shell.lesson_layout import LONG, file_with, view_of
 from tests.ui.teaching.lessons.walk import walk_checks as checks

@@ -1,13 +1,13 @@
 """What must hold while a student plays a shipped lesson. To attach a check, add its class to ``CHECKS``."""
 
-from raftviz.teaching.lessons.parsing.pointer_marks import pointers_in
-from raftviz.teaching.lessons.passages import is_narration
-from raftviz.teaching.lessons.pointers import read_pointer
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.markup.pointer_marks import pointers_in
+from raftviz.teaching.lessons.model.passages import is_narration
+from raftviz.teaching.lessons.model.pointers import read_pointer
+from raftviz.teaching.lessons.model.questions import Question
 from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
-from raftviz.ui.teaching.lessons.folded_lines import FoldedLine
-from raftviz.ui.teaching.lessons.pointed_places import pointer_holds
-from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
+from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.ui.shell.lesson_layout import corner_of_main_button, sentences_outside_column
 from tests.ui.stage.resting.picture_check import faults
 from tests.ui.stage.resting.pictures import picture_in

@@ -9,8 +9,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
+from raftviz.teaching.lessons.authoring.checker import check_file
 from raftviz.teaching.lessons.authoring.remarks import remarks_on
-from raftviz.teaching.lessons.catalog import check_file, read_file
+from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.ui.teaching.lessons.writing import editor as editor_module
 from raftviz.ui.teaching.lessons.writing.editor import CHANGED_ELSEWHERE, LessonEditor, editor_of
 from raftviz.ui.teaching.lessons.writing.own_lessons import (

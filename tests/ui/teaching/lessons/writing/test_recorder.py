@@ -12,8 +12,9 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.blocks import LessonAction, Solution
-from raftviz.teaching.lessons.catalog import check_file, read_file
+from raftviz.teaching.lessons.authoring.checker import check_file
+from raftviz.teaching.lessons.library.catalog import read_file
+from raftviz.teaching.lessons.model.blocks import LessonAction, Solution
 from raftviz.ui.teaching.lessons.writing.action_recorder import (
     ENDED,
     NOTHING_DONE,

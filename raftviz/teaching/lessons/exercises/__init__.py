@@ -1,0 +1,1 @@
+"""Write generated rounds and puzzles as lessons."""

@@ -1,0 +1,1 @@
+"""Find lessons, and get their texts from files or generators."""

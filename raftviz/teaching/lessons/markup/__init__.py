@@ -1,0 +1,1 @@
+"""The Markdown of lessons, and the marks that authors write into their texts."""

@@ -1,0 +1,35 @@
+"""The ids of a lesson, its steps and its questions, under which progress is stored."""
+
+import unicodedata
+from collections.abc import Mapping
+
+import attrs
+
+from raftviz.system.text_rules import words_in
+
+
+@attrs.frozen
+class LessonIds:
+    """The ids of a lesson, of its steps in order, and of its questions.
+
+    ``questions`` contains the position of each question: the index of the step, and the line in the
+    file. Only progress from older versions of raftviz needs these positions.
+    """
+
+    name: str
+    former_names: tuple[str, ...] = ()
+    steps: tuple[str, ...] = ()
+    questions: Mapping[str, tuple[int, int]] = attrs.field(factory=dict)
+    former_steps: Mapping[str, str] = attrs.field(factory=dict)
+    """The ids of steps that no longer exist, each with the id of the step to which it leads."""
+
+    def step_index(self, step: str) -> int | None:
+        """Return the index of the step to which this id or former id leads, or None."""
+        step = self.former_steps.get(step, step)
+        return self.steps.index(step) if step in self.steps else None
+
+
+def id_from(text: str) -> str:
+    """Return the id for a title or a question: the words in lower case, joined by hyphens."""
+    text = unicodedata.normalize("NFC", text.lower())
+    return "-".join(words_in(text)) or "-".join(f"{ord(c):x}" for c in text)

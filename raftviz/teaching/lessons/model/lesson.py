@@ -1,0 +1,266 @@
+"""A parsed lesson and its steps. The parts of a step are in ``blocks.py`` and ``questions.py``."""
+
+from collections.abc import Mapping
+from functools import cached_property
+from typing import TypeVar
+
+import attrs
+
+from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.sim.actions.action import MISHAP, READ
+from raftviz.core.sim.details import NO_CHANGE, DetailChange
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.staging import ServerLabels
+from raftviz.system.input_errors import did_you_mean
+from raftviz.teaching.lessons.markup.pointer_marks import is_pointer
+from raftviz.teaching.lessons.model.blocks import (
+    Block,
+    Hint,
+    LessonAction,
+    PlayedAction,
+    Prose,
+    SliderBlock,
+    SliderTask,
+    Task,
+    WritingTask,
+)
+from raftviz.teaching.lessons.model.ids import LessonIds, id_from
+from raftviz.teaching.lessons.model.mentions import mentions_in
+from raftviz.teaching.lessons.model.passages import passages_in
+from raftviz.teaching.lessons.model.questions import Question
+from raftviz.tools.experiments.studies import SliderStudy
+
+AnyBlock = TypeVar("AnyBlock", bound=Block)
+
+
+def uses_cluster(block: Block) -> bool:
+    """Return whether a block is a task, a question or a ``{play}`` about the lesson's own cluster."""
+    if isinstance(block, Question):
+        return block.is_simulated or not block.is_marked
+    return isinstance(block, Task | PlayedAction) and not isinstance(block, SliderTask)
+
+
+@attrs.frozen
+class LessonStep:
+    """A step of a lesson: a heading, and the blocks below the heading."""
+
+    title: str
+    line: int
+    blocks: tuple[Block, ...]
+    id: str
+    """The id under which a student's progress is stored. Each step of a lesson has a different id."""
+    details: DetailChange = NO_CHANGE
+    """The details that the lesson and the directives of this step show and hide."""
+    former_ids: tuple[str, ...] = ()
+    """The ids of removed steps that now lead to this step."""
+    labels: ServerLabels = attrs.field(default=(), repr=False)
+
+    def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
+        """Return the blocks of this type, in order."""
+        return [block for block in self.blocks if isinstance(block, kind)]
+
+    @cached_property
+    def mentions(self) -> frozenset[str]:
+        """The texts with which the step refers to the picture."""
+        return frozenset(mentions_in(self.blocks))
+
+    @cached_property
+    def passages(self) -> tuple[range, ...]:
+        """The indexes of the blocks in each passage."""
+        return tuple(passages_in(self.blocks))
+
+    def passage_at(self, at: int) -> int:
+        """Return the index of the passage with a block. The end of the step belongs to the last passage."""
+        return sum(passage.stop <= at for passage in self.passages[:-1])
+
+    @property
+    def tasks(self) -> list[Task]:
+        """The tasks of the step, in order."""
+        return self.all(Task)
+
+    @property
+    def predictions(self) -> list[Question]:
+        """The questions of the step, in order."""
+        return self.all(Question)
+
+    @property
+    def has_work(self) -> bool:
+        """Whether the step has a task or a question."""
+        return bool(self.tasks or self.predictions)
+
+    @property
+    def study(self) -> SliderStudy | None:
+        """The study of the step's sliders, or None."""
+        return next((block.study for block in self.all(SliderBlock)), None)
+
+    @property
+    def is_only_study(self) -> bool:
+        """Whether the step has sliders, and does not need the lesson's own cluster."""
+        return self.study is not None and not any(map(uses_cluster, self.blocks))
+
+    @property
+    def exercises(self) -> set[str]:
+        """The rules that students can write in this step."""
+        return {task.rule for task in self.all(WritingTask)}
+
+    @property
+    def begins_scene(self) -> bool:
+        """Whether the step leaves the run that students have seen so far."""
+        return any(action.begins_scene for action in self.all(LessonAction))
+
+    @property
+    def hints(self) -> list[Hint]:
+        """The hints of the step, in the order in which students see them."""
+        return self.all(Hint)
+
+
+@attrs.frozen
+class ChallengeRules:
+    """The actions that a student may use in a challenge.
+
+    ``most`` is the maximum number of actions, or 0 for no limit. With ``counts_moves``, the challenge
+    counts moves on the whiteboard instead, and ``allowed`` can also contain ``READ`` and ``MISHAP``.
+    """
+
+    allowed: tuple[str, ...] = ()
+    forbidden: tuple[str, ...] = ()
+    most: int = 0
+    counts_moves: bool = attrs.field(default=False, repr=False)
+
+    @property
+    def unit(self) -> str:
+        """What the challenge counts."""
+        return "move" if self.counts_moves else "action"
+
+    def allows(self, word: str) -> bool:
+        """Return whether the challenge allows actions that begin with ``word``, such as ``crash``.
+
+        A wrong decision can reach almost every goal, so a challenge must allow ``decide`` by name.
+        """
+        if word in (READ, MISHAP) and not self.counts_moves:
+            return True
+        is_open = not self.allowed and word != "decide"
+        return word not in self.forbidden and (is_open or word in self.allowed)
+
+
+@attrs.frozen
+class LessonHead:
+    """The part of a lesson's front matter that is needed to choose its hidden bug. See ``Lesson``."""
+
+    name: str
+    former_names: tuple[str, ...]
+    candidates: tuple[str, ...]
+
+
+@attrs.frozen
+class Lesson:
+    """A lesson or a challenge.
+
+    ``name`` comes from the file name. ``folder`` contains the pictures. ``seeded`` is true if the file
+    sets the seed for random events. Lessons without a seed must work with every seed.
+    """
+
+    name: str
+    title: str
+    part: str
+    order: int
+    minutes: int
+    goals: tuple[str, ...]
+    settings: Settings
+    seeded: bool
+    start: tuple[NumberedStatement, ...]
+    steps: tuple[LessonStep, ...]
+    folder: str = ""
+    former_names: tuple[str, ...] = ()
+    """Names that the lesson had before. Links and stored progress can still contain them."""
+    candidates: tuple[str, ...] = ()
+    """The bugs from which raftviz chooses one for each student. Empty if the lesson hides no bug."""
+    hidden_variant: str = ""
+    """The bug that this student must find, or an empty text."""
+    rules: ChallengeRules | None = None
+    """The rules of a challenge, or None for a normal lesson."""
+    links: Mapping[tuple[str, str], int] = attrs.field(factory=dict)
+    """The links, pictures and probable mistakes in the lesson, each with the first line in which it occurs.
+
+    The keys are pairs such as ``("link", "server:S1")`` and ``("picture", "plan.png")``.
+    """
+    pictures: Mapping[str, str] = attrs.field(factory=dict)
+    """The name of each picture in the lesson, with the picture as a data URL. Pictures are loaded
+    when the lesson is shown.
+    """
+    embedded_pictures: Mapping[str, bytes] | None = attrs.field(default=None, repr=False)
+    """If the lesson has no file, the contents of its pictures by their names. No file is then read."""
+    data: bytes = attrs.field(default=b"", eq=False, repr=False)
+    """The contents of the file. They determine the lesson's edition (``editions.py``)."""
+    embedded_name: str = ""
+    """See ``GeneratedLesson.embedded_name``."""
+    has_cluster: bool = True
+    """False for a teacher's question without a run. Its cluster is unrelated, so nothing shows it."""
+    new_servers: int = 0
+    """How many servers the statements of the lesson create."""
+
+    @property
+    def servers(self) -> int:
+        """The number of servers at the end of the lesson."""
+        return self.settings.servers + self.new_servers
+
+    @property
+    def draw(self) -> int:
+        """The index of the hidden bug among the candidates, or 0."""
+        return self.candidates.index(self.hidden_variant) if self.candidates else 0
+
+    @property
+    def has_work(self) -> bool:
+        """Whether any step has a task or a question."""
+        return any(step.has_work for step in self.steps)
+
+    @property
+    def has_pointers(self) -> bool:
+        """Whether a text points at a drawn thing, or states a fact."""
+        return any(kind == "link" and is_pointer(target) for kind, target in self.links)
+
+    @property
+    def is_challenge(self) -> bool:
+        """Whether this is a challenge instead of a normal lesson."""
+        return self.rules is not None
+
+    @property
+    def counts_moves(self) -> bool:
+        """Whether this is a challenge with a list of ``moves``."""
+        return self.rules is not None and self.rules.counts_moves
+
+    @property
+    def wrong_rule(self) -> Prose | None:
+        """If a challenge counts moves, the first quotation before its task."""
+        step = self.steps[0]
+        blocks = (step.blocks[at] for at in step.passages[0]) if self.counts_moves else ()
+        texts = (block for block in blocks if isinstance(block, Prose))
+        return next((block for block in texts if block.text.lstrip().startswith(">")), None)
+
+    @property
+    def is_test(self) -> bool:
+        """Whether this is a test: it has no tasks, and its questions name the lessons that explain them."""
+        topics = [question.lesson for step in self.steps for question in step.predictions]
+        return any(topics) and not any(step.tasks for step in self.steps)
+
+    @property
+    def ids(self) -> LessonIds:
+        """The ids under which a student's progress in this lesson is stored."""
+        questions = {
+            question.id: (number, question.line)
+            for number, step in enumerate(self.steps)
+            for question in step.predictions
+        }
+        steps = tuple(step.id for step in self.steps)
+        former = {id_: step.id for step in self.steps for id_ in step.former_ids}
+        return LessonIds(self.name, self.former_names, steps, questions, former)
+
+    def step_fault(self, step: str) -> str:
+        """If a link names a step that the lesson lacks, return an error message. Otherwise, return an empty text."""
+        if not step or self.ids.step_index(step) is not None:
+            return ""
+        hint = did_you_mean(step, self.ids.steps)
+        for number, known in enumerate(self.steps, 1):
+            if id_from(step) in (str(number), id_from(known.title)):
+                hint = f". Did you mean “{known.id}”?"
+        return f"the lesson “{self.title}” has no step with the id “{step}”{hint}"

@@ -1,0 +1,119 @@
+"""Tell the editions of a lesson apart, so that a changed lesson never changes the points of homework.
+
+A student's moves have a meaning only for the text on which the student made them. So progress stores them under
+the name and the *edition* of the lesson, which is a hash of this text. An assignment contains its lessons.
+"""
+
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+from hashlib import blake2b
+from typing import TYPE_CHECKING
+
+from raftviz.compat.archived_lessons import ARCHIVED, UNNAMED_EDITIONS, archived_text, first_edition
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons.markup.window_marks import in_window
+from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, number_of_test
+
+if TYPE_CHECKING:  # The first frame of the window imports this module.
+    from raftviz.teaching.lessons.model.lesson import Lesson
+
+EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTILINE)
+"""The parts of a question that do not affect which answer is correct."""
+
+_DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
+_HEADING = re.compile(r"#(?:\s|$)")
+_END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
+_SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names|show|hide):")
+_SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
+_WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
+
+OWN_LESSON = "homework-"
+"""The beginning of the names of the lessons and questions that an assignment contains."""
+
+UNSTORED = "series/part"
+"""The name of each lesson of a series. No file has this name, and no progress is stored under it."""
+
+WorkKeys = tuple[str, ...]
+"""The names under which the progress has a student's work on one edition. New work gets the first name."""
+
+
+@lru_cache(maxsize=64)
+def edition_of(data: bytes, *, with_questions: bool = True) -> str:
+    """Return a hash of what affects the replay of a lesson. Other prose or other shown details keep the hash.
+
+    Progress and handed-in files contain this hash. So the result for a text must never change.
+    Without ``with_questions``, only the places of questions affect the hash.
+    """
+    text = _WATCH.sub(_without_show, decode_text(data, len(data), "lesson"))
+    lines = _replayed_lines(text, () if with_questions else ("predict", "point"))
+    words = in_window(" ".join(lines)).split()
+    return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
+
+
+def edition_of_step(lesson: "Lesson", number: int) -> tuple[str, ...]:
+    """Return a hash of the directives of the step with this index, and the ids of its questions."""
+    step, *later = lesson.steps[number:]
+    lines = decode_text(lesson.data, len(lesson.data), "lesson").splitlines()
+    own = lines[step.line : later[0].line - 1 if later else None]
+    # A reworded question gets a line with the id that it has always had.
+    text = "\n".join(("---", "---", *(line for line in own if not line.startswith("id:"))))
+    return edition_of(text.encode()), *(question.id for question in step.predictions)
+
+
+@lru_cache(maxsize=8)
+def evenly_spaced(data: bytes) -> bytes:
+    """Return a lesson without indentation and with single spaces, for a hash that no spacing changes."""
+    lines = decode_text(data, len(data), "lesson").splitlines()
+    return "".join(f"{' '.join(line.split())}\n" for line in lines).encode()
+
+
+def _without_show(watch: re.Match[str]) -> str:
+    """Return a ``{watch}`` without its line ``show``, or nothing if it has only this line."""
+    rest, found = _SHOW.subn("", watch[2])
+    return "" if found and not rest.strip() else watch[1] + rest + watch[3]
+
+
+def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
+    """Yield the settings, a mark for each step, and the directives without their sentences."""
+    fence, name, is_kept, marks = "", "", True, 0
+    for line in text.splitlines():
+        if marks < 2:
+            marks += bool(_END_OF_SETTINGS.fullmatch(line))
+            yield "" if _SETTING_FOR_LISTS.match(line) else line
+        elif fence and line.strip().startswith(fence) and not line.strip().strip(fence[0]):
+            fence = ""
+        elif fence:
+            is_view = name in ("predict", "point") and line.startswith(("stop_at:", "guess:"))
+            yield (
+                EXPLANATION.sub("", line) if is_kept and not is_view and name not in emptied else ""
+            )
+        elif found := _DIRECTIVE.match(line):
+            fence, name = found[1], found[2].lower()
+            is_kept, rest = name not in ("hint", "notes", "proof", "attempt", "labels"), found[3]
+            if name in ("predict", "point", "decide", "until", "play", "sliders"):
+                rest = ""
+            yield f"{{{name}}} {rest}" if is_kept else ""
+        elif _HEADING.match(line):
+            yield "#"
+
+
+def archived_edition(name: str, edition: str) -> bytes:
+    """Return the text of this edition of a lesson, or an empty text if the archives lack it."""
+    archives = *UNNAMED_EDITIONS, *reversed(ARCHIVED)
+    texts = (archived_text(archive, name).encode() for archive in archives)
+    return next((data for data in texts if edition_of(data) == edition), b"")
+
+
+def work_keys(lesson: "Lesson") -> WorkKeys:
+    """Return the names under which the work on this edition of a lesson is stored.
+
+    Progress before version 6 names no edition. For a lesson of raftviz, such work is on the first edition.
+    """
+    if number := number_of_test(lesson.name):
+        suffix = "" if is_frozen_test(number) else f"@{edition_of(lesson.data)}"
+        return (lesson.name + suffix,)
+    edition, first = edition_of(lesson.data), first_edition(lesson.name)
+    is_first = first is None or edition == edition_of(first[1].encode())
+    earlier = (lesson.name, *lesson.former_names) if is_first else ()
+    return f"{lesson.name}@{edition}", *earlier, *filter(None, [lesson.embedded_name])

@@ -1,0 +1,34 @@
+"""The moves that have led to a student's progress in a step. ``evidence.py`` describes moves."""
+
+import attrs
+
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.messages import without_message_id
+from raftviz.core.sim.events import Acted
+from raftviz.teaching.lessons.model.evidence import LessonMove, MoveKind, TimedAction
+
+
+@attrs.frozen
+class MoveLog:
+    """The moves since the start of the lesson. ``end`` is the position after the last move and its effects."""
+
+    moves: tuple[LessonMove, ...]
+    end: Cursor
+
+    def plus(
+        self, kind: MoveKind, at: Cursor, end: Cursor, value: float = 0, last: int = 0
+    ) -> "MoveLog":
+        """Return the log with another move, which happened at ``at``, and whose effects reach to ``end``."""
+        branch = at.branch
+        kept = min(self.end.count, at.count, self.end.branch.shared_with(branch))
+        records = (
+            (number, branch[number]) for number in sorted(branch.act_numbers(kept, at.count))
+        )
+        actions = tuple(
+            TimedAction(number, record.time_us, act_to_text(without_message_id(record.event.act)))
+            for number, record in records
+            if isinstance(record.event, Acted)
+        )
+        move = LessonMove(kind, value, last, kept, actions, at.count, int(at.time_us))
+        return MoveLog((*self.moves, move), end)

@@ -1,0 +1,63 @@
+"""What a lesson shows when a student believes in a bug, or has broken Raft with one."""
+
+from functools import partial
+
+from PySide6.QtWidgets import QWidget
+
+from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.running.answers import implied_beliefs
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
+from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
+from raftviz.ui.teaching.decisions.missing_rule import missing_rule
+from raftviz.ui.teaching.lessons.cards.boxes import StepCard
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+
+
+def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list[QWidget]:
+    """Return the rule that a change lacks, unless the lesson can still give points."""
+    if lessons.is_homework or lessons.is_open_homework(run.lesson):
+        return []
+    return missing_rule(change, run.session.moment, lessons.side_trips.show_rule)
+
+
+def rule_after_tasks(run: LessonRun, lessons: LessonController) -> list[QWidget]:
+    """Return the rule whose bug has violated a property in a finished step, unless the lesson names one."""
+    step, session = run.current, run.session
+    if run.lesson.wrong_rule or not (step.is_done and step.done_tasks):
+        return []
+    text = " ".join(block.text for block in step.step.all(Prose))
+    violations = session.checker.violations_at(session.branch, len(session.branch))
+    bugs = [bug for found in violations if found.event >= step.start.count for bug in found.bugs]
+    if not bugs or "(variant:" in text:
+        return []
+    return rule_widgets(bugs[0], run, lessons)
+
+
+class BeliefCard(StepCard):
+    """Names a bug that Raft would have if a wrong answer were true, and leads through its story."""
+
+    def __init__(
+        self, answer: Answer, variant: str, sentence: str, run: LessonRun, lessons: LessonController
+    ) -> None:
+        self.sentence, trips = text_label(sentence, scale=READING_SCALE), lessons.side_trips
+        super().__init__("", self.sentence)
+        self.remove_box()
+        if review := trips.review_of(answer, variant):
+            self.add(ConsequenceView(review, trips.close, *rule_widgets(variant, run, lessons)))
+        else:
+            self.watch = WrappingButton(WATCH)
+            self.watch.clicked.connect(partial(trips.play_belief, answer, variant))
+            self.add(self.watch)
+
+
+def belief_cards(answer: Answer, run: LessonRun, lessons: LessonController) -> list[BeliefCard]:
+    """Return a card for each bug that an answer implies, except for bugs that the student must still find."""
+    return [
+        BeliefCard(answer, variant, sentence, run, lessons)
+        for variant, sentence in implied_beliefs(answer).items()
+        if variant not in hidden_variants(run.lesson, run.steps)
+    ]

@@ -1,0 +1,60 @@
+"""The closing screen of a lesson: its topics, and the steps in which the student answered wrongly."""
+
+from collections.abc import Callable
+from functools import partial
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QLabel
+
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.widgets.buttons import push_button, small_button
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.teaching.lessons.cards.boxes import StepCard
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+
+
+class RecapCard(StepCard):
+    """Shows what the student has learned. ``prose`` returns a label for a text in Markdown."""
+
+    def __init__(
+        self, run: LessonRun, lessons: LessonController, prose: Callable[[str], QLabel]
+    ) -> None:
+        super().__init__("")
+        lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
+        ends_course = lesson.name in [*lesson_numbers()][-1:]
+        self.add(
+            prose(
+                f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
+            )
+        )
+        if lesson.goals:
+            links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
+            self.add(prose(f"You have learned about: {', '.join(links)}."))
+        result = f"Correct answers at the first try: {sum(answers.values())} of {len(answers)}."
+        if earlier := len(answers.keys() - lesson.ids.questions.keys()):
+            result += (
+                f" This includes {counted(earlier, 'question')} that this lesson no longer asks."
+            )
+        if answers:
+            self.add(prose(result))
+        for number, step in enumerate(lesson.steps):
+            if any(answers.get(question.id) is False for question in step.predictions):
+                self._add_mistake(run, number, partial(lessons.steps.go, number))
+        if len(lesson.candidates) > 1:
+            again = push_button(
+                "Find another bug", lambda: lessons.ask_to_open(str(lessons.source))
+            )
+            again.setObjectName("find-another-bug")
+            self.add(again)
+
+    def _add_mistake(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
+        """Name a step to repeat. Its question and answer are true only beside its own cluster."""
+        title = run.lesson.steps[number].title
+        row = row_layout(None, (text_label(f"Mistake in “{title}”"), 1), spacing=8)
+        self.add(row)
+        if number != run.number:
+            back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
+            row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)

@@ -1,0 +1,1 @@
+"""The column beside the stage, with the text of a step and the buttons below it."""

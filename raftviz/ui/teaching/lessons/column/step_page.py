@@ -1,0 +1,270 @@
+"""The part of the Lessons panel that shows the current step, and follows its changes."""
+
+from PySide6.QtCore import QCoreApplication, QEvent, Qt, QTimer
+from PySide6.QtGui import QFocusEvent
+from PySide6.QtWidgets import QLabel, QWidget
+from shiboken6 import delete
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.classes.slide_text import SlideText
+from raftviz.teaching.lessons.model.pointers import read_pointer
+from raftviz.teaching.lessons.running.folding import Folding
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.qt.announcements import announce, is_reader_active, visible_texts
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.line_breaks import unbroken
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
+from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, TaskCard
+from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
+from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
+from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
+from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLine, FoldedLines
+from raftviz.ui.teaching.lessons.column.scrolling import StepArea, next_to_do
+from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
+from raftviz.ui.teaching.lessons.column.step_widgets import EVENT_LABEL, StepWidgets
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.control.homework_step import first_tries
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+
+_PROJECTOR_SCALE = 1.3
+"""The size of a lesson's text on a projector, relative to the normal size."""
+SLIDE_SCALE, ALONE_SCALE = 1.85, 3.2
+"""The largest size of a slide's text beside the picture and without a picture, at 1280×720 pixels."""
+_WITHOUT_STAGE = 1.5
+"""Without a cluster, the text is larger by this factor."""
+
+
+class StepPage(StepArea):
+    """Replaces its widgets when the step changes, and enlarges them for a projector."""
+
+    def __init__(
+        self, lessons: LessonController, controller: SessionController, stage: Stage
+    ) -> None:
+        super().__init__()
+        self._lessons, self._controller, self._stage = lessons, controller, stage
+        self.widgets = StepWidgets(lessons, controller)
+        self.shown: tuple[object, ...] = ()
+        """The state for which the widgets were created."""
+        self._zoom: PageZoom | None = None
+        self._sizes: tuple[object, ColumnSizes] | None = None
+        """The sizes that the stops of a slide share, after the values on which they depend."""
+        self._hints = 0
+        self._folding = Folding((), (), ())
+        self.setAccessibleName("Current step")
+        self.resized.connect(self.enlarge)
+        self.resized.connect(self._fit_earlier)
+        self.resized.connect(self._request_fit)
+        controller.state_changed.connect(self._request_fit)
+        stage.canvas.renewed.connect(self._follow_stage)
+        lessons.audience.poll_wanted.connect(self._focus_poll)
+        lessons.audience.event_told.connect(self._tell_event)
+        controller.state_changed.connect(self._show_time)
+        controller.time_advanced.connect(self._show_time)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Let the next call of ``show_step`` create widgets with the colors of ``theme``."""
+        self.widgets.theme, self.shown = theme, ()
+
+    def show_without_lesson(self) -> None:
+        """Forget the step. If a slide is open, show its sentence."""
+        self.shown = ()
+        if text := self._lessons.audience.slide_text:
+            self._show_slide(None, text)
+        else:
+            self._fill_page([])
+
+    def show_step(self, run: LessonRun) -> None:
+        """If the current step has changed, replace the widgets that show the step."""
+        state, text = self._state(run), self._lessons.audience.slide_text
+        if state == self.shown:
+            return
+        same_step = bool(self.shown) and self.shown[0] == state[0]
+        self.shown = state
+        if text:
+            self._show_slide(run, text)
+            return
+        at = self.verticalScrollBar().value()
+        widgets = self.widgets.for_page(run)
+        focus, page = self.window().focusWidget(), self._fill_page(widgets)
+        before, folding = self._folding, run.folding
+        self._folding = folding
+        self._fit_earlier(is_new=True)
+        self._request_fit()
+        if same_step and folding == before:
+            page.adjustSize()
+            self.verticalScrollBar().setValue(at)
+        shows_hint = same_step and run.current.hints > self._hints
+        self._scroll_to_notice(run, widgets, same_step=same_step)
+        self.pin(next_to_do(widgets))
+        if (result := page.findChild(ResultCard)) and not shows_hint:
+            self.scroll_to(result)
+        if run.current.is_done and (proof := page.findChild(ProofCard)):
+            self.keep_end_in_view(proof)
+        if run.lesson.is_challenge and (offer := page.findChild(QWidget, AGAINST_RAFT)):
+            self.scroll_to(offer)  # A long list of moves stands above it.
+        for line in page.findChildren(FoldedLine):
+            if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
+                line.setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _follow_stage(self) -> None:
+        """During playback, links are tested after events, and not for each frame."""
+        if not self._controller.session.playback.playing:
+            self._request_fit()
+
+    def _request_fit(self) -> None:
+        """Qt merges these requests. They arrive after the stage has changed, and before it is painted."""
+        if self.findChild(FoldedLines):
+            QCoreApplication.postEvent(self, QEvent(QEvent.Type.LayoutRequest))
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Fit the earlier texts again if the page or the picture has changed."""
+        if event.type() == QEvent.Type.LayoutRequest:
+            self._fit_earlier()
+        return super().event(event)
+
+    def _fit_earlier(self, *, is_new: bool = False) -> None:
+        """Keep the earlier texts whole while they have room and their links hold."""
+
+        def may_stay(line: FoldedLine) -> bool:
+            # During playback, a text would open and fold with each message at which it points.
+            may_open = is_new or not self._controller.session.playback.playing
+            return (line.is_whole or may_open) and all(map(self._holds, line.links))
+
+        for lines in self.findChildren(FoldedLines):
+            if lines.title == EARLIER:
+                lines.fit(self.room_for(lines), may_stay)
+
+    def _holds(self, link: str) -> bool:
+        if (run := self._lessons.run) is None:
+            return False
+        try:
+            return pointer_holds(read_pointer(link, run.lesson.servers), self._stage, run.session)
+        except ScriptError:  # The check of the lesson reports this link.
+            return False
+
+    def _scroll_to_notice(self, run: LessonRun, widgets: list[QWidget], *, same_step: bool) -> None:
+        """Show a new hint, or what stands below a question. A class cannot scroll there."""
+        step = run.current
+        asked = [widget for widget in widgets if isinstance(widget, QuestionCard)]
+        has_notice = step.question and (step.question_departure or step.tried(step.question))
+        hints, self._hints = self._hints, step.hints
+        if same_step and step.hints > hints and self.widgets.hint is not None:
+            self.scroll_to(self.widgets.hint)
+        elif asked and (self._lessons.audience.is_enlarged or (same_step and has_notice)):
+            self.scroll_to(asked[-1])
+            if (verdict := asked[-1].verdict) and not verdict.isHidden():
+                self.scroll_to(verdict)
+
+    def _state(self, run: LessonRun) -> tuple[object, ...]:
+        """Return all values on which the widgets depend."""
+        step, text = run.current, self._lessons.audience.slide_text
+        return (
+            # Python can reuse the id for another step.
+            (run.number, id(step.start), self._lessons.is_closing),
+            run.seen_blocks if text else (run.folding, run.passages.opened is None),
+            frozenset(step.done_tasks),
+            self.widgets.open_hints(run),
+            len(step.wrong_tries),
+            step.slider_stop,
+            step.question_departure,
+            run.shown_decision is None,
+            self._lessons.side_trips.review,
+            self._lessons.side_trips.is_away,
+            run.reveals.approached is None,
+            self.widgets.task_note,
+            self._lessons.tasks.result,
+            run.progress.poll.first,
+            self._lessons.audience.votes_elsewhere,
+            self._lessons.audience.polling,
+            self._lessons.audience.is_enlarged,
+            (text, self._lessons.audience.slide_zoom),
+            self._lessons.progress.store.student,
+            self._lessons.is_homework and first_tries(self._lessons.progress.store, run.lesson),
+            tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
+        )
+
+    def _fill_page(self, widgets: list[QWidget]) -> QWidget:
+        """Show a new page with these widgets."""
+        page, audience = QWidget(), self._lessons.audience
+        column_layout(page, *widgets, None, margins=(0, 2, 8, 0), spacing=12)
+        self._zoom = None
+        self.show_page(page)
+        if audience.is_enlarged:
+            self._zoom = PageZoom(page)
+            self.enlarge()
+        return page
+
+    def _show_slide(self, run: LessonRun | None, text: SlideText) -> None:
+        self._zoom = None
+        self.show_page(self.widgets.for_slide(run, text))
+        if not self._tell_event():
+            self.enlarge()
+
+    def _tell_event(self) -> bool:
+        """Show the sentence about the last event. Return False if the page has another text."""
+        page = self.widget()
+        if (label := page.findChild(QLabel, EVENT_LABEL) if page else None) is None:
+            return False
+        sentence, is_violation = self._lessons.audience.event_sentence
+        label.setText(unbroken(sentence))
+        set_style_property(label, "tone", "broken" if is_violation else "")
+        self.enlarge()
+        return True
+
+    def enlarge(self) -> None:
+        """Enlarge the text for a projector. A slide fits without scrolling."""
+        run, audience, page = self._lessons.run, self._lessons.audience, self.widget()
+        scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
+        if isinstance(page, SlideColumn) and audience.slide_text:
+            is_alone = scale > 1 or audience.slide_text.hides_picture
+            largest = (ALONE_SCALE if is_alone else SLIDE_SCALE) * audience.slide_zoom
+            page.arrange(self.size(), self._slide_sizes(audience.slide_text, largest))
+        elif self._zoom is not None:
+            self._zoom.set_scale(scale * _PROJECTOR_SCALE)
+
+    def _slide_sizes(self, text: SlideText, largest: float) -> ColumnSizes:
+        """Measure the columns of all stops, unless their sizes are known."""
+        run = self._lessons.run
+        step = run.current.step.line if run else None
+        key = text.frame, step, text.hides_picture, self.size(), self.font(), largest
+        if self._sizes is None or self._sizes[0] != key:
+            others = text.frame.texts if text.frame else ()
+            alike = [other for other in others if other.hides_picture == text.hides_picture]
+            samples = [self.widgets.slide_sample(run, other) for other in alike or [text]]
+            for sample in samples:
+                sample.setParent(self)
+                sample.ensurePolished()
+            self._sizes = key, shared_sizes(samples, self.size(), largest)
+            for sample in samples:
+                delete(sample)
+        return self._sizes[1]
+
+    def _show_time(self) -> None:
+        for card in self.findChildren(TaskCard):
+            card.show_time()
+
+    def _focus_poll(self) -> None:
+        for form in self.findChildren(PollForm):
+            if form.isEnabled():
+                self.ensureWidgetVisible(form)
+                form.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @guarded
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """If the student returns with Shift+Tab, let screen readers read the step again."""
+        super().focusInEvent(event)
+        if event.reason() is Qt.FocusReason.BacktabFocusReason and is_reader_active():
+            QTimer.singleShot(0, self, lambda: announce(self, " ".join(visible_texts(self))))
+
+    @property
+    def contains_focus(self) -> bool:
+        """Whether the page with the current step, or a widget in this page, has the keyboard focus."""
+        focus: QWidget | None = self.window().focusWidget()
+        return focus is not None and (focus is self or self.isAncestorOf(focus))

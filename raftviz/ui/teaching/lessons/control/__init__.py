@@ -1,0 +1,1 @@
+"""Opens a lesson, performs the student's commands, and stores the progress."""

@@ -1,0 +1,368 @@
+"""Opens lessons in the window, and creates the objects that work with the open lesson."""
+
+from functools import cached_property
+from itertools import dropwhile, takewhile
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.resources import lesson_path
+from raftviz.teaching.lessons.parsing.editions import UNSTORED
+from raftviz.teaching.lessons.progress.course import Course, CourseItem
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.control.audience import Audience
+from raftviz.ui.teaching.lessons.control.file_reloader import FileReloader
+from raftviz.ui.teaching.lessons.control.lesson_sequence import LessonSeries
+from raftviz.ui.teaching.lessons.control.links import follow_link
+from raftviz.ui.teaching.lessons.control.move_undo import MoveUndo
+from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.control.session_follower import SessionFollower
+from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
+from raftviz.ui.teaching.lessons.control.step_controller import StepController
+from raftviz.ui.teaching.lessons.control.task_watcher import TaskWatcher
+from raftviz.ui.teaching.write_raft.controller import LabController
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from pathlib import Path
+
+    from raftviz.teaching.lessons.library.source import LessonSource, LessonText
+    from raftviz.teaching.lessons.model.lesson import Lesson
+    from raftviz.teaching.lessons.progress.carried_places import LeftStep
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem
+    from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointerOutline
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+STEP_BEGINS_AGAIN = "This lesson has changed since you left it, so this step begins again."
+PLACE_IS_GONE = "This lesson has changed, so you cannot continue exactly where you left it."
+
+
+class LessonController(QObject):
+    """Finds and opens lessons. ``active`` holds the open lesson, and ``steps`` has the student's commands."""
+
+    changed = Signal()
+    """Emitted when the window must update the lesson or the list of lessons."""
+    practice_wanted = Signal()
+    """Emitted when the student leaves a round or a puzzle for the map of practice."""
+    plan_wanted = Signal(str)
+    """Emitted when the user opens a class plan. The argument is the name of its file."""
+
+    def __init__(self, context: AppContext, progress: ProgressStore) -> None:
+        super().__init__(context.window)
+        self._context, self._controller = context, context.controller
+        self._filing = context.get(DocumentController)
+        self.lab = context.get(LabController)
+        """The controller of the exercises in which the student writes rules of Raft in Python."""
+        self.progress = ProgressRecorder(progress, context)
+        self.active = active = ActiveLesson(context, self.progress, self)
+        self.follower = SessionFollower(context.controller, active)
+        self.tasks = TaskWatcher(context.controller, active, lambda: self.is_homework)
+        self.moves = MoveUndo(context.controller, active)
+        self.reloader = FileReloader(active)
+        self.side_trips = SideTrips(context, active)
+        self.steps = StepController(context, active, self.progress, self.side_trips)
+        self.audience = Audience(self)
+        self.stand_in_name = uuid4().hex
+        """Determines the order of the answers to a teacher's questions if the student has no name."""
+        self.homework_title = ""
+        """The title of the assignment that was opened last."""
+        self.opened_item: OpenedItem | None = None
+        """The item that was opened last from the list of the homework."""
+        self.last_series: LessonSeries | None = None
+        self.homework_steps: Callable[[], set[int]] = set
+        """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
+        self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
+        """Returns whether a lesson, which need not be open, can still give points."""
+        self._wants_closing = False
+        active.view.step_left.connect(self._leave_closing)
+        for signal in (
+            active.changed,
+            self.tasks.hint_shown,
+            self.reloader.failed,
+            self.audience.changed,
+            self.side_trips.changed,
+        ):
+            signal.connect(self.changed)
+
+    @property
+    def run(self) -> "LessonRun | None":
+        """The run of the open lesson, or None."""
+        return self.active.run
+
+    @property
+    def source(self) -> "LessonSource | None":
+        """Where the open lesson comes from. The question of a slide has no source."""
+        return self.active.text.source if self.active.text else None
+
+    @property
+    def path(self) -> "Path | None":
+        """The file of the open lesson. Generated lessons have no file."""
+        return self.active.text.path if self.active.text else None
+
+    @property
+    def homework_item(self) -> "OpenedItem | None":
+        """The item of the homework as which the open lesson was opened, or None."""
+        item = self.opened_item
+        return item if item is not None and item.text is self.active.text else None
+
+    @property
+    def series(self) -> LessonSeries | None:
+        """The series to which the open lesson belongs, or None."""
+        series = self.last_series
+        return series if series is not None and series.text is self.active.text else None
+
+    @property
+    def _is_practice(self) -> bool:
+        return self.run is not None and self.run.lesson.name == UNSTORED
+
+    @property
+    def _is_in_course(self) -> bool:
+        return (
+            self.path is not None and self.path.parent == lesson_path() and not self.homework_item
+        )
+
+    @property
+    def up_text(self) -> str:
+        """The text of the link for ``go_up``."""
+        if self._is_practice:
+            return "‹ Practice"
+        return "‹ Course" if self._is_in_course else "‹ Home"
+
+    def go_up(self) -> None:
+        """Show the page on which the student chooses another lesson, or another topic to practice."""
+        if self._is_practice:
+            self.practice_wanted.emit()
+        else:
+            self._context.actions["welcome" if self._is_in_course else "home-page"].trigger()
+
+    @property
+    def is_homework(self) -> bool:
+        """Whether the current step gives points in the open homework."""
+        return self.run is not None and self.run.number in self.homework_steps()
+
+    @property
+    def hides_solutions(self) -> bool:
+        """Whether the open lesson can still give points. Then no export and no note shows its solutions."""
+        return bool(self.steps.steps_at_stake())
+
+    @property
+    def ends_homework(self) -> bool:
+        """Whether no other step of an item of the homework follows the current step."""
+        run, item = self.run, self.homework_item
+        if run is None or item is None:
+            return False
+        if item.can_put_off:
+            return self.steps.steps_at_stake() <= {run.number}
+        return run.number == item.steps[-1]
+
+    # The closing screen
+
+    @property
+    def _has_closing(self) -> bool:
+        run, item = self.run, self.homework_item
+        if run is None or not run.is_finished or run.is_slide or self._is_practice:
+            return False
+        if run.lesson.is_challenge:  # Its result stands below its task.
+            return False
+        return item is None or (self.ends_homework and item.has_recap)
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether the result of the lesson replaces its last step."""
+        return self._wants_closing and self._has_closing
+
+    @property
+    def can_finish(self) -> bool:
+        """Whether the closing screen comes next."""
+        return self._has_closing and not self._wants_closing
+
+    def go_forward(self) -> None:
+        """Go to the next step, or from the last step to the closing screen. Unread text comes first."""
+        if self.steps.read_on():
+            return
+        if not self.can_finish:
+            self.steps.next()
+            return
+        self.steps.skip_exercises()
+        self.side_trips.close()
+        self.active.view.step_left.emit()
+        self.active.view.clear()
+        self._wants_closing = True
+        self.changed.emit()
+
+    def go_back(self) -> None:
+        """Go to the previous step, or from the closing screen to the finished last step."""
+        if self.run is not None and self.is_closing:
+            self.side_trips.close()
+            self._leave_closing()
+            self.run.blocks.repeat_view_directive()
+            self.active.update()
+        else:
+            self.steps.back()
+
+    def _leave_closing(self) -> None:
+        self._wants_closing = False
+
+    # Open and close lessons
+
+    def open(self, name: str, step: str = "", *, resumes: bool = False) -> bool:
+        """Open a lesson as ``load`` does. If this fails, show an error and return False."""
+        from raftviz.teaching.lessons.library.source import LessonNotFoundError
+
+        try:
+            self.load(name, step, resumes=resumes)
+        except LessonNotFoundError as error:
+            self._controller.show_open_failure(
+                with_full_stop(f"The lesson was not opened: {error}")
+            )
+            return False
+        return True
+
+    def resume(self, name: str, step: str = "") -> bool:
+        """Open a lesson for the student: where the student has left it, or at the step with the id ``step``."""
+        return self.open(name, step, resumes=True)
+
+    def load(self, name: str, step: str = "", *, resumes: bool = False) -> None:
+        """Open a lesson or a class plan. ``name`` is a lesson's name or the path of a file.
+
+        If the lesson was split, open the part that has the step with the id ``step``. Without ``resumes``,
+        the lesson opens at its start, as for a preview. Raises LessonNotFoundError if there is no such lesson.
+        """
+        if kind_of_file(name) is DocumentKind.CLASS_PLAN:
+            self.plan_wanted.emit(name)
+            if step:
+                self._controller.show_status(
+                    f"A class plan has no steps, so “#{step}” was ignored."
+                )
+            return
+        from raftviz.teaching.lessons.library.catalog import find_lesson, own_file
+        from raftviz.teaching.lessons.library.source import LessonText
+
+        preferences = self._context.preferences
+        source = find_lesson(name, preferences.lesson_folders, step)
+        text = LessonText.read(source)
+        if resumes:
+            self._resume(text, step)
+        else:
+            self.active.start(text.with_draw(self.progress.draw_number))
+        if path := own_file(source):
+            preferences.add_recent(str(path.absolute()))
+        else:
+            preferences.last_opened = str(source)
+
+    def _resume(self, text: "LessonText", step: str) -> None:
+        """Continue the student's own run, or else begin a step. Say if this is not the expected place."""
+        from raftviz.teaching.lessons.library.source import errors_of
+        from raftviz.teaching.lessons.progress.carried_places import left_step
+
+        self.active.save_place()
+        with errors_of(text.source):
+            left = left_step(self.progress.store, text)
+        # The run keeps its hidden bug, even if the student has found this bug already.
+        text = text.with_draw(lambda head: left.draw if left else self.progress.draw_number(head))
+        lesson = text.parse()
+        ids, at = lesson.ids.steps, lesson.ids.step_index(step)
+        notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
+        if not self.active.resume(text, ids if at is None else [ids[at]]):
+            first = self._first_step(lesson, left) if at is None else at
+            self.active.start(text)
+            if first:
+                self.active.is_resumed = at is None
+                self.steps.begin_at(first)
+            if left and left.has_work and at in (None, left.number):
+                notices.append(PLACE_IS_GONE if left.number is None else STEP_BEGINS_AGAIN)
+        if notices:
+            self.active.show_notice(" ".join(notices))
+
+    def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
+        """Return the index of the step that the student has left, or else of the first unfinished step."""
+        if left and left.number is not None:
+            return left.number
+        if left and lesson.candidates:  # The finished steps can be about another bug.
+            return 0
+        return self.progress.first_unfinished_step(lesson)
+
+    def ask_to_open(self, name: str, step: str = "") -> None:
+        """Resume a lesson. If the open session has unsaved changes, first save them in an automatic copy."""
+        self._filing.keep_before(lambda: self.resume(name, step))
+
+    def start_again(self) -> None:
+        """Begin the open lesson, or its item of the homework, with a new run. Answers and points stay."""
+        if (text := self.active.text) is not None:
+            item = self.homework_item
+            self.active.start(text, item.steps[0] if item else 0)
+
+    @cached_property
+    def outline(self) -> "PointerOutline":
+        """The outline around the thing at which the student points in the text."""
+        from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointerOutline
+
+        return PointerOutline(self._context.get(Stage))
+
+    def follow_link(self, link: str) -> None:
+        """Open what a link in a lesson leads to, such as an entry of the glossary."""
+        follow_link(self._context, self.ask_to_open, link)
+
+    def close(self) -> None:
+        """Close the lesson, but keep its cluster open."""
+        self.active.close()
+
+    def leave_to_next_student(self) -> None:
+        """Close a test or a lesson with work, because this work would be stored for the next student."""
+        self.active.save_place()
+        run = self.run
+        if run is None or run.is_slide:
+            return
+        steps = run.steps.values()
+        if run.lesson.is_test or any(
+            s.answers or s.done_tasks or s.is_solved_by_lesson for s in steps
+        ):
+            self.close()
+
+    # List lessons
+
+    def known_lessons(self) -> "list[Lesson]":
+        """Return all lessons that come with raftviz or are in the user's folder, in order."""
+        from raftviz.teaching.lessons.library.catalog import all_lessons
+
+        found = all_lessons(self._context.preferences.lesson_folders)
+        return [lesson_file.lesson for lesson_file in found if lesson_file.lesson is not None]
+
+    def choose_folder(self, folder: str) -> None:
+        """Add the lessons in a folder to the list of lessons.
+
+        If ``folder`` is an empty text, remove the user's own lessons from the list.
+        """
+        self._context.preferences.lesson_folder = folder
+        self.changed.emit()
+        change = (
+            f"now includes the lessons in {folder}"
+            if folder
+            else "no longer includes your own lessons"
+        )
+        self._controller.show_status(f"The list of lessons {change}.")
+
+    def following(self) -> CourseItem | None:
+        """Return the next step after the open lesson. If no list contains this lesson, return None."""
+        if not self._lessons_from_here():
+            return None
+        course = Course(self.progress.store, self._context.preferences.lesson_folders)
+        return course.next_step(str(self.source), is_leaving=True)
+
+    def following_challenges(self) -> "list[Lesson]":
+        """Return the challenges between the open lesson and the next one."""
+        return [*takewhile(lambda lesson: lesson.is_challenge, self._lessons_from_here()[1:])]
+
+    def _lessons_from_here(self) -> "list[Lesson]":
+        name = "" if self.run is None else self.run.lesson.name
+        return [*dropwhile(lambda lesson: lesson.name != name, self.known_lessons())]

@@ -1,0 +1,145 @@
+"""Shows what a wrong answer causes, or what Raft does with winning moves, while the lesson waits.
+
+A question's explanation is about Raft's run, so its card hides the explanation while the story is on the
+stage.
+"""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
+    from raftviz.teaching.lessons.running.step_progress import Answer
+    from raftviz.ui.stories.player import StoryPlayer
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+
+class SideTrips(QObject):
+    """Keeps the review of one wrong answer or win, while it is offered and while the stage shows it."""
+
+    changed = Signal()
+    """Emitted when a review is offered, begins or ends."""
+
+    def __init__(self, context: AppContext, active: ActiveLesson) -> None:
+        super().__init__(active)
+        self._context, self._active = context, active
+        self.review: StoryPlayer | None = None
+        self._answer: Answer | None = None
+        self._belief = ""
+        self.is_away = False
+        """Whether the stage shows the review."""
+        context.controller.edited.connect(self._withdraw_offer)
+        active.view.step_left.connect(self.close)
+        active.closed.connect(self.close)
+
+    def review_of(self, answer: "Answer", belief: str = "") -> "StoryPlayer | None":
+        """Return the review if it belongs to this answer, and to this bug that the answer implies."""
+        return self.review if self._belongs_to(answer) and belief == self._belief else None
+
+    def is_about(self, answer: "Answer") -> bool:
+        """Return whether the stage shows a review of this answer."""
+        return self.is_away and self._belongs_to(answer)
+
+    def _belongs_to(self, answer: "Answer") -> bool:
+        return self._answer is not None and self._answer.question is answer.question
+
+    def offer(self, answer: "Answer") -> None:
+        """Search for what a wrong decision causes, while the student reads its verdict."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.decisions.review import decision_story
+
+        assert answer.decision is not None
+        self.close()
+        home, review = self._context.controller.own_session, StoryPlayer(self._context, self)
+        review.find(decision_story(home, answer.decision, answer.asked_at, int(answer.value)))
+        self._begin(review, answer, "")
+
+    def _withdraw_offer(self) -> None:
+        if not self.is_away:
+            self.close()
+
+    def show(self, answer: "Answer") -> None:
+        """Show what a wrong decision causes, or would have caused.
+
+        Afterwards, the stage shows the arrival with Raft's answer.
+        """
+        from raftviz.ui.teaching.decisions.review import show_review
+
+        run = self._active.run
+        if run is None or answer.decision is None:
+            return
+        self.close()
+        if not run.passages.opened:
+            run.reveals.show_stop(answer)
+        review = show_review(self._context, answer.decision, answer.asked_at, int(answer.value))
+        self._begin(review, answer, "")
+
+    def play_belief(self, answer: "Answer", variant: str) -> None:
+        """Play the story of a bug that an answer implies."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.decisions.played_consequence import of_belief
+
+        self.close()
+        review = StoryPlayer(self._context, self)
+        review.load(of_belief(self._context.controller.own_session, variant))
+        review.show()
+        self._begin(review, answer, variant)
+        self._context.controller.play()
+
+    @property
+    def against_raft(self) -> "StoryPlayer | None":
+        """The review, if it repeats a win with Raft's rules."""
+        return self.review if self._answer is None else None
+
+    def play_against_raft(self, win: "ChangedRuleWin") -> None:
+        """Play the moves of a win with Raft's rules."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
+
+        self.close()
+        review = StoryPlayer(self._context, self)
+        review.load(story_against_raft(self._context.controller.own_session, win))
+        review.play()
+        self._begin(review, None, "")
+
+    def _begin(self, review: "StoryPlayer", answer: "Answer | None", belief: str) -> None:
+        self.review, self._answer, self._belief = review, answer, belief
+        self.is_away = review.is_on_stage
+        review.changed.connect(self._follow)
+        self.changed.emit()
+
+    def _follow(self) -> None:
+        if self.review is None or self.review.is_on_stage == self.is_away:
+            return
+        if self.is_away:
+            self.close()
+        else:
+            self.is_away = True
+            self.changed.emit()
+
+    def show_rule(self, change: str) -> None:
+        """Show a changed rule on the page *Rules*."""
+        self._context.show_in_panel(PanelId.RULES, change)
+
+    def close(self) -> None:
+        """End the review, and show the lesson's cluster."""
+        review, self.review, self.is_away = self.review, None, False
+        if review is not None:
+            review.close()
+            self.changed.emit()
+
+    def go_on(self) -> None:
+        """Leave the previous answer. If the next passage waits, show it with its picture."""
+        self.close()
+        if (run := self._active.run) is not None and run.passages.waits:
+            run.reveals.leave()
+            self._context.controller.come_to_rest()
+            self._active.update()
+            self._context.controller.refresh()

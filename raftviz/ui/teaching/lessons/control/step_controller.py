@@ -1,0 +1,390 @@
+"""Performs the student's commands in the open lesson: answer, go to another step, ask for help."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, Literal
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.answer_forms import Mark
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.control.homework_step import first_value
+from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.control.session_follower import ACTION_S
+from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
+from raftviz.ui.tools.futures.commands import open_futures
+
+if TYPE_CHECKING:
+    from raftviz.core.session.undo import Cursor
+    from raftviz.core.sim.history import Moment
+    from raftviz.teaching.lessons.model.blocks import MeasurementTask
+    from raftviz.teaching.lessons.running.passage_texts import PassageText
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.running.step_progress import Answer, Poll
+    from raftviz.tools.futures.question import FuturesQuestion
+
+CONTINUE, RETURN = "Continue", "Return"
+
+Loss = Literal["solution", "skip", "back", "vote"]
+"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
+
+
+class StepController(QObject):
+    """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
+
+    answering = Signal()
+    """Emitted before an answer is taken, so that a detour from a slide can end."""
+    answered_on_slide = Signal()
+    """Emitted when the user answers the question of a slide that is not a lesson."""
+    difference_wanted = Signal(int)
+    """Emitted when a comparison of two runs opens.
+
+    The argument is the index of the difference that the comparison must show.
+    """
+
+    def __init__(
+        self,
+        context: AppContext,
+        active: ActiveLesson,
+        progress: ProgressRecorder,
+        side_trips: SideTrips,
+    ) -> None:
+        super().__init__(active)
+        self._context, self._controller = context, context.controller
+        self._active, self._progress = active, progress
+        self._side_trips = side_trips
+        self.confirm_loss: Callable[[Loss, set[int], Callable[[], None]], None] = (
+            lambda _loss, _steps, go_on: go_on()
+        )
+        """Receives a command after which the steps with these indexes give no points. Homework asks first."""
+        self.steps_at_stake: Callable[[], set[int]] = set
+        """Returns the indexes of the steps in which the student can still earn points of the homework."""
+        self.follows_page: Callable[[], bool] = lambda: False
+        """Returns whether the step is homework with a web page. ``page_form.py`` has the rules of such homework."""
+        self.plays_vote: Callable[[], bool] = lambda: False
+        """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
+        self._marked: tuple[Cursor | None, int, Mark] = None, 0, Mark()
+        active.changed.connect(self._repeat_first_answer, Qt.ConnectionType.QueuedConnection)
+
+    @property
+    def _run(self) -> "LessonRun | None":
+        return self._active.run
+
+    @property
+    def needs_return(self) -> bool:
+        """Whether the open question is about another cluster, so that it takes no answer now."""
+        run = self._run
+        if run is None or run.current.question_departure is None:
+            return False
+        return run.current.block_index in run.current.posed or not run.is_slide
+
+    @property
+    def mark(self) -> Mark:
+        """The mark for the open question. It stays when the page is redrawn, and ends with the step."""
+        assert self._run is not None
+        step, (start, block, _) = self._run.current, self._marked
+        if step.start is not start or step.block_index != block:
+            self._marked = step.start, step.block_index, Mark()
+        return self._marked[2]
+
+    def answer(self, value: float, poll: "Poll | None" = None) -> None:
+        """Answer the question. Then play the simulation up to the event that decides the answer."""
+        self.answering.emit()
+        if poll is not None and self.plays_vote():
+            return
+        if self._active.text is None:
+            self.answered_on_slide.emit()
+        elif poll is not None and self._run is not None:
+            self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
+        elif not self.needs_return:
+            self._answer(value, None)
+
+    def _answer(self, value: float, poll: "Poll | None") -> None:
+        if (run := self._run) is None or run.current.question is None:
+            return
+        self._side_trips.close()
+        run.prepare_answer()
+        if not (run.is_slide or run.questions.check_verdict()):
+            self._active.update()
+            return
+        has_one_try = run.is_slide or run.lesson.is_test or self.follows_page()
+        answer = run.questions.answer(value, poll, may_retry=not has_one_try)
+        if answer is None:
+            self._active.update()
+            self._controller.refresh()
+            return
+        run.reveals.expect(answer)
+        is_decision = answer.decision is not None
+        if is_decision:  # The lesson may already wait at the next decision.
+            run.reveals.show_stop(answer)
+        elif answer.is_revealed and not run.is_slide:
+            run.passages.show_explanation()
+        self._active.update()
+        # The lesson may have performed actions after the answer, so update the window.
+        self._controller.refresh()
+        if not answer.is_revealed:
+            self._controller.play()
+        elif is_decision and not run.is_slide:
+            self._play_to_verdict(answer)
+            if answer.is_own and not answer.is_right and answer.departure is None:
+                self._side_trips.offer(answer)
+
+    def _repeat_first_answer(self) -> None:
+        """In homework with a page, show the result of an answered question instead of asking it again."""
+        run = self._run
+        if run is None or (question := run.current.question) is None or not self.follows_page():
+            return
+        is_busy = run.is_demonstrating or run.reveals.plays_action or run.current.question_departure
+        value = (
+            None
+            if is_busy or run.passages.opened
+            else first_value(self._progress.store, run.lesson, question)
+        )
+        if value is not None:
+            self._answer(value, None)
+
+    def watch_again(self, answer: "Answer") -> None:
+        """Play from a question to the event that decides its answer. The progress does not change."""
+        self._side_trips.close()
+        if self._run is not None:
+            self._run.passages.close()
+        self._play_to_verdict(answer)
+        self._controller.hold(ACTION_S)
+
+    def _play_to_verdict(self, answer: "Answer") -> None:
+        if self._run is not None and self._run.reveals.rewind(answer):
+            self._active.changed.emit()
+            self._controller.pause()
+            self._controller.refresh()
+            self._controller.play()
+
+    def skip_to_verdict(self) -> bool:
+        """If a verdict waits for its deciding event, show both at once. Return whether one has waited."""
+        if (run := self._run) is None or (answer := run.reveals.approached) is None:
+            return False
+        self._controller.pause()
+        run.reveals.show_stop(answer)
+        self._active.update()
+        self._controller.refresh()
+        return True
+
+    def open_passage(self, text: "PassageText") -> None:
+        """Show a folded text with its picture."""
+        self._side_trips.close()
+        self._controller.comparing.stop()
+        self._controller.pause()
+        if self._run is not None:
+            self._run.open_passage(text)
+            self._show_passage()
+
+    @property
+    def reading_text(self) -> str:
+        """The text of the button for ``read_on``, or an empty text if it would do nothing."""
+        if (run := self._run) is None:
+            return ""
+        if run.passages.opened:
+            return RETURN
+        waits = run.passages.waits or run.reveals.approached or run.solution_waits
+        return CONTINUE if waits else ""
+
+    def read_on(self) -> bool:
+        """Return from an earlier passage, or show the text or solution that waits. Otherwise, return False."""
+        if (run := self._run) is None or not self.reading_text:
+            return False
+        if run.passages.opened:
+            self._side_trips.close()
+            run.passages.close()
+            self._show_passage()
+        elif run.solution_waits and not (run.passages.waits or run.reveals.approached):
+            self._show(lambda run: run.continue_solution())
+        elif not self.skip_to_verdict():
+            self._side_trips.go_on()
+        return True
+
+    def _show_passage(self) -> None:
+        self._controller.show_status("")
+        self._controller.come_to_rest()
+        self._active.changed.emit()
+        self._controller.refresh()
+
+    def play_action(self) -> None:
+        """Play the part of a history that waits for a click."""
+        self._side_trips.close()
+        if (run := self._run) is None or (start := run.play_action()) is None:
+            return
+        self._controller.pause()
+        run.reveals.replay_from(start)
+        self._active.update()
+        self._controller.refresh()
+        if run.reveals.is_behind:
+            self._controller.play()
+
+    def play_on(self) -> None:
+        """After a skipped move, play the rest of an answer, a history or a solution."""
+        run = self._run
+        if run is None or run.is_slide or run.session is not self._controller.session:
+            return
+        if run.current.hidden_answer or run.reveals.plays_action or run.is_demonstrating:
+            self._controller.play()
+
+    def skip_exercises(self) -> None:
+        """Store a finished step, even if the student has not written its optional rules."""
+        if self._run is not None and (rules := self._run.current.step.exercises):
+            self._progress.save(self._run, rules)
+
+    def next(self) -> None:
+        """Go to the next step if the current step is finished."""
+        self.skip_exercises()
+        if self._run is not None and self._run.next_without_detour():
+            self._controller.suggest_speed(None)
+            self._controller.show_status("")
+            self._moved(self._run)
+
+    def go_to_open_question(self) -> None:
+        """Go to the next unanswered question of a test. Those that were put off follow the last one."""
+        if run := self._run:
+            others = sorted(self.steps_at_stake() - {run.number})
+            self.go(next((at for at in others if at > run.number), others[0]))
+
+    def go(self, number: int) -> None:
+        """Go to the step with this number. The first step has the number 0. Skipped steps earn nothing."""
+        if (run := self._run) is None or not 0 <= number < len(run.lesson.steps):
+            return
+
+        def go_on() -> None:
+            first = min(number, run.number)
+            self.begin_at(number)
+            if self._active.text is not None:
+                self._progress.save_skipped(run, first)
+                self._active.update()
+
+        loss: Loss = "skip" if number > run.number else "back"
+        self.confirm_loss(loss, run.solutions_seen_by_going(number), go_on)
+
+    def begin_at(self, number: int) -> None:
+        """Go to a step of a lesson that has just opened. Earlier steps count until the student goes back."""
+        if self._run is not None and 0 <= number < len(self._run.lesson.steps):
+            self._try(lambda run: run.go(number))
+
+    def back(self) -> None:
+        """Go to the previous step."""
+        if self._run is not None:
+            self.go(self._run.number - 1)
+
+    def reset(self) -> None:
+        """Restart the current step of the lesson."""
+        self._try(lambda run: run.reset())
+
+    def return_to_question(self) -> None:
+        """Leave a detour for the position that the open question is about."""
+        if self._run is not None:
+            self._run.blocks.repeat_view_directive()
+        self._try(lambda run: run.return_to_question())
+
+    def show_me(self) -> None:
+        """Restart the current step of the lesson, and play the solution of this step.
+
+        If the step waits for a measurement, start this measurement instead. A test shows no solutions.
+        """
+        if self._run is not None and self._run.lesson.is_test:
+            self._controller.show_status("A test does not show its solutions.")
+            return
+        tasks = self._run.current.open_measurements if self._run else {}
+        if self._run is not None and tasks and not self._run.current.slider_task:
+            self._measure(self._run, tasks[min(tasks)])
+            return
+        if self._run is not None and self.can_play_tasks:
+            self._progress.save_shown_tasks(self._run)
+            self._show(lambda run: run.show_tasks())
+        elif self._run is not None and self._run.solution_waits and not self._run.passages.opened:
+            self.read_on()
+        elif self._run is not None:
+            solve = partial(self._show, lambda run: run.show_solution(pauses=True))
+            self.confirm_loss("solution", {self._run.number}, solve)
+
+    @property
+    def can_play_tasks(self) -> bool:
+        """Whether tasks are open that give no points, so that the lesson can do them for the student."""
+        run = self._run
+        if run is None or run.is_demonstrating or run.reveals.plays_action:
+            return False
+        return bool(run.current.current_tasks) and self.follows_page()
+
+    def _show(self, solve: "Callable[[LessonRun], None]") -> None:
+        self._try(solve)
+        if (run := self._run) and not run.current.is_done and run.is_demonstrating:
+            self._controller.play()
+            self._controller.hold(ACTION_S)
+
+    def _measure(self, run: "LessonRun", task: "MeasurementTask") -> None:
+        from raftviz.teaching.lessons.model.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
+
+        if isinstance(task, GraphTask):
+            from raftviz.ui.tools.experiments.panel import FailoverView  # noqa: PLC0415 - slow to import
+
+            self._context.open_panel(PanelId.ELECTION_TIMEOUTS, FailoverView).measure(task.graph)
+        elif isinstance(task, FuturesTask):
+            position = run.current.position
+            self._controller.pause()
+            self._controller.go(position.branch, position.count, position.time_us)
+            open_futures(self._context).ask(task.question)
+
+    def _try(self, move: "Callable[[LessonRun], None]") -> None:
+        if self._run is None:
+            return
+        # The next step can have its own speed, so remove the speed of the previous step.
+        self._controller.suggest_speed(None)
+        self._controller.show_status("")
+        try:
+            move(self._run)
+        except ScriptError as error:
+            self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
+        self._moved(self._run)
+
+    def _moved(self, run: "LessonRun") -> None:
+        self._controller.pause()
+        self._marked = None, 0, Mark()
+        self._active.view.forget(run)
+        self._active.update()
+        self._controller.refresh()
+
+    def compare_runs(self) -> None:
+        """Show the student's actions with the bug and without the bug side by side."""
+        runs = None if self._run is None else self._run.current.compared_runs
+        if runs is not None:
+            end = runs.end
+            self._controller.go(end.branch, end.count, end.time_us)
+            self._controller.comparing.start(runs.repaired)
+            # The first difference between the runs is the action that enabled the bug. So show the
+            # second difference, which is the first effect of the bug.
+            self.difference_wanted.emit(1)
+
+    def accept_measurement(self, graph: str) -> None:
+        """Finish the tasks that wait for the graph of election timeouts with this title."""
+        from raftviz.teaching.lessons.model.blocks import GraphTask  # noqa: PLC0415 - slow to import
+
+        tasks = self._run.current.open_measurements if self._run else {}
+        self.accept(
+            [at for at, t in tasks.items() if isinstance(t, GraphTask) and t.graph == graph]
+        )
+
+    def accept_futures(self, moment: "Moment", question: "FuturesQuestion") -> None:
+        """Finish the tasks that wait for these futures. If the tasks wait for others, say why."""
+        from raftviz.teaching.lessons.running.futures_goals import obstacles  # noqa: PLC0415 - slow to import
+
+        found = obstacles(self._run.current, moment, question) if self._run else {}
+        if found and all(found.values()):
+            self._controller.show_status(found[min(found)])
+        self.accept([at for at, obstacle in found.items() if not obstacle])
+
+    def accept(self, tasks: list[int], positions: tuple[int, ...] = ()) -> None:
+        """Finish the measurements with these indexes. For sliders, ``positions`` meet their goal."""
+        if self._run is not None and tasks:
+            self._run.passages.close()
+            self._run.observer.accept_measurements(tasks, positions)
+            self._active.update()
+            self._controller.refresh()

@@ -1,0 +1,1 @@
+"""The menu commands for lessons, and the dialogs for students and final tests."""

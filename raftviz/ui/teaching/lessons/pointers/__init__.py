@@ -1,0 +1,1 @@
+"""Outlines the things that a lesson's text points at."""

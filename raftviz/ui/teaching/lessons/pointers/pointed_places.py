@@ -1,0 +1,262 @@
+"""Finds where the window draws the thing that a lesson's text points at.
+
+The search reads the pieces and symbols that the stage paints, and never the cluster. So it does not find
+what is hidden, folded or left out for lack of room. The outline and the check of lessons both use it.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QAbstractButton, QWidget
+
+from raftviz.core.offers.mishaps import LOSE_OR_HOLD
+from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.sim.actions.targets import is_of_kind
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
+from raftviz.teaching.lessons.model.highlights import named_servers
+from raftviz.teaching.lessons.model.pointers import TextPointer
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.base.theme.primitives import Drawing, Label
+from raftviz.ui.stage.logs import pieces
+from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.model.cards.state_machines import SessionFact
+from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.tallies import Tally
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.symbol_data import Sign
+from raftviz.ui.stage.widget import Stage
+
+_CAPSULES = {
+    "ticket": ("receipt", "harm"),
+    "button": ("button", "link", "slot", "offer", "pointed"),
+}
+
+
+class PointedPlace(NamedTuple):
+    """The rectangle of a drawn thing, and the radius of its corners."""
+
+    box: Box
+    corner: float = 6
+
+
+def pointed_places(pointer: TextPointer, stage: Stage) -> list[PointedPlace]:
+    """Return the places of a thing in the stage's window, or an empty list if it is not drawn."""
+    found = [*_buttons(pointer, stage.window())]
+    moment, picture = stage.canvas.moment, stage.canvas.picture
+    if moment is None or picture is None:
+        return found
+    server = next(iter(named_servers([pointer.server], moment)), 0)
+    if pointer.server and not server:
+        return found
+    search = _StageSearch(pointer, server, stage, moment)
+    found += _in_window(map(PointedPlace, search.in_cards()), stage.logs.viewport())
+    return [*found, *_in_window(search.on_ring(picture), stage.canvas)]
+
+
+def pointer_holds(pointer: TextPointer, stage: Stage, session: Session) -> bool:
+    """Return whether the thing is drawn, or the fact is true at the displayed moment."""
+    if pointer.fact is None:
+        return bool(pointed_places(pointer, stage))
+    return pointer.fact.holds(
+        StateCursor(session.history, session.branch, session.count, session.count)
+    )
+
+
+def _buttons(pointer: TextPointer, window: QWidget) -> Iterator[PointedPlace]:
+    if pointer.kind == "button" and not pointer.server:
+        for button in window.findChildren(QAbstractButton):
+            if _is_title(pointer.words, button.text() or button.accessibleName()):
+                whole = PointedPlace(Box(0, 0, button.width(), button.height()))
+                yield from _in_window([whole], button)
+
+
+def _in_window(places: Iterable[PointedPlace], widget: QWidget) -> Iterator[PointedPlace]:
+    """Yield the places in a widget with the coordinates of its window, unless they are hidden or covered."""
+    window = widget.window()
+    corner = widget.mapTo(window, QPoint())
+    for place in places:
+        box = place.box.moved(corner.x(), corner.y())
+        x, y = box.at(0.5, 0.5)
+        if window.childAt(round(x), round(y)) is widget:
+            yield place._replace(box=box)
+
+
+class _StageSearch:
+    """Looks for the target of one pointer. ``server`` is 0 if the pointer names none."""
+
+    def __init__(self, pointer: TextPointer, server: int, stage: Stage, moment: Moment) -> None:
+        self._pointer, self._server, self._moment = pointer, server, moment
+        self._logs, self._theme = stage.logs, stage.theme
+        self._typeface = QtTypeface(stage.logs.font().family())
+
+    def in_cards(self) -> Iterator[Box]:
+        """Yield the places in the cards, and in the lines above and below them."""
+        table, grid, drawn = self._logs.table, self._logs.grid, self._logs.pieces()
+        if self._server and table:
+            rows = (at for at in grid.places.visible if table.rows[at].server == self._server)
+            cards = map(grid.card, rows)
+            drawn = [
+                piece for card in cards for piece in drawn if card.contains(*piece.box.at(0.5, 0.5))
+            ]
+        if self._pointer.kind == "entry":
+            yield from self._entries(drawn)
+        else:
+            for piece in filter(self._is_of_kind, drawn):
+                yield from self._in_piece(piece)
+
+    def _entries(self, drawn: list[pieces.Piece]) -> Iterator[Box]:
+        """Yield one box for the tiles in each line, even deleted ones, if every index has a tile."""
+        grid, wanted = self._logs.grid, self._pointer.indexes
+        lines: dict[float, list[Box]] = {}
+        indexes = set()
+        for piece in drawn:
+            is_deleted = isinstance(piece.look, TileLook) and piece.look.is_struck
+            index = grid.index_at(piece.box.at(0.5, 0.5)[0])
+            if (piece.entry or is_deleted) and index in wanted:
+                indexes.add(index)
+                lines.setdefault(piece.box.y, []).append(piece.box)
+        if len(indexes) == len(wanted):
+            yield from map(_enclosing, lines.values())
+
+    def _is_of_kind(self, piece: pieces.Piece) -> bool:
+        kind = self._pointer.kind
+        match kind, piece.look:
+            case (
+                ("card" | "server", pieces.CardLook())
+                | ("value", pieces.MachineLook())
+                | ("button", pieces.MishapsLook())
+            ):
+                return True
+            case "value", pieces.FactsLook(facts=facts) | pieces.NoteLook(facts=facts):
+                words = self._pointer.words
+                sessions = (fact for fact in facts if isinstance(fact, SessionFact))
+                return bool(words) and any(
+                    _contains(" ".join((fact, *fact.shorter)), words) for fact in sessions
+                )
+            case "snapshot", pieces.BlockLook():
+                return piece.entry is None
+            case "count", pieces.NoteLook(note=note):
+                return any(isinstance(line, CountPart) for line in note.lines)
+            case "ticket" | "button", pieces.CapsuleLook(kind=outline):
+                return outline in _CAPSULES[kind]
+        # The key names symbols even if the picture has none of them.
+        is_key = self._logs.grid.footer.contains(*piece.box.at(0.5, 0.5))
+        return kind == "text" and not is_key
+
+    def _in_piece(self, piece: pieces.Piece) -> Iterator[Box]:
+        kind, words = self._pointer.kind, self._pointer.words
+        labels = _labels(draw_look(piece.look, piece.box, self._theme, self._typeface))
+        text = " ".join(label.text for label in labels)
+        if kind == "button":
+            look = piece.look
+            title = " ".join(look.lines) if isinstance(look, pieces.CapsuleLook) else LOSE_OR_HOLD
+            if _is_title(words, title):
+                yield piece.box
+        elif isinstance(piece.look, pieces.BandLook):
+            last = self._logs.table.committed.last_index if self._logs.table else 0
+            if _contains(text, words) or is_former_commit_label(words, last):
+                yield piece.box
+        elif (kind == "value" and words) or (
+            kind == "text" and not isinstance(piece.look, TileLook | pieces.CapsuleLook)
+        ):
+            yield from _places_of(words, labels)
+        elif kind == "count":
+            if labels and _contains(text, words):
+                yield _enclosing([*map(_box_of, labels)])
+        elif _contains(text, words):
+            yield piece.box
+
+    def on_ring(self, picture: ClusterPicture) -> Iterator[PointedPlace]:
+        """Yield the places on the ring."""
+        kind, server = self._pointer.kind, self._server
+        yield from (PointedPlace(sign.box, min(sign.half)) for sign in self._signs(picture))
+        if kind == "side" and (area := picture.plan.side_of(server)):
+            for sign in map(picture.server, area.servers):
+                yield PointedPlace(sign.box, sign.radius)
+            if area.caption.h:
+                yield PointedPlace(area.caption)
+        elif kind == "count":
+            tallies = (sign for sign in picture.tallies if self._is_named_tally(sign.tally))
+            yield from (PointedPlace(sign.box, sign.form.pitch / 2) for sign in tallies)
+        elif kind == "text" and not server:
+            for shape, x, y in shapes.whole(picture):
+                labels = _labels(shape.draw(self._theme, self._typeface))
+                for box in _places_of(self._pointer.words, labels):
+                    yield PointedPlace(box.moved(x - shape.center[0], y - shape.center[1]))
+
+    def _is_named_tally(self, tally: Tally) -> bool:
+        """Return whether a link names a tally. It can quote what the card says where the ring is hidden."""
+        if self._server not in (0, tally.server):
+            return False
+        state = stage_state(self._moment)
+        host = state.cluster.hosts[tally.server]
+        lines = tally.words, *vote_count(state, host), *waits_of(state, host)
+        return any(_contains(line, self._pointer.words) for line in lines)
+
+    def _signs(self, picture: ClusterPicture) -> Iterable[Sign]:
+        servers = [sign for sign in picture.servers if sign.id == self._server]
+        match self._pointer.kind:
+            case "card" | "server":
+                return servers
+            case "timer":
+                return [sign for sign in servers if sign.timer is not None]
+            case "client":
+                name = self._pointer.words
+                return [sign for sign in picture.clients if _is_title(name, sign.client.name)]
+            case "message":
+                return [sign for sign in picture.messages if self._is_named_message(sign.id)]
+        return ()
+
+    def _is_named_message(self, flight_id: int) -> bool:
+        moment, flight = self._moment, self._moment.state.flights.get(flight_id)
+        if flight is None or not is_of_kind(flight.message, self._pointer.words):
+            return False
+        return all(
+            end in named_servers([name], moment) or _is_title(name, moment.naming.name(end))
+            for name, end in zip(self._pointer.ends, (flight.source, flight.target), strict=False)
+        )
+
+
+def _labels(drawing: Drawing) -> list[Label]:
+    return [label for label in drawing if isinstance(label, Label) and label.text]
+
+
+def _places_of(words: str, labels: list[Label]) -> list[Box]:
+    """Return the boxes of the labels that contain these words. The words can continue in the next label."""
+    found = [_box_of(label) for label in labels if _contains(label.text, words)]
+    # A line can end at a space, or between two Chinese characters.
+    gaps = (" ",) if words.isascii() else (" ", "")
+    joined = (gap.join(label.text for label in labels) for gap in gaps)
+    if not found and any(_contains(text, words) for text in joined):
+        return [_enclosing([*map(_box_of, labels)])]
+    return found
+
+
+def _contains(text: str, words: str) -> bool:
+    """Return whether a text contains whole words. For example, “x=10” does not contain “x=1”."""
+    pattern = rf"(?<!\w){re.escape(words)}(?!\w)"
+    return not words or re.search(pattern, " ".join(text.split()), re.IGNORECASE) is not None
+
+
+def _is_title(words: str, title: str) -> bool:
+    """Return whether words equal a title, apart from capitals and from signs such as “…”."""
+    first, second = (re.findall(r"\w+", text.replace("&", "").lower()) for text in (words, title))
+    return first == second if first else words == title
+
+
+def _box_of(label: Label) -> Box:
+    return Box(label.x - 2, label.y - 0.85 * label.size, label.width + 4, label.size)
+
+
+def _enclosing(boxes: list[Box]) -> Box:
+    x, y = min(box.x for box in boxes), min(box.y for box in boxes)
+    right, bottom = max(box.x + box.w for box in boxes), max(box.y + box.h for box in boxes)
+    return Box(x, y, right - x, bottom - y)

@@ -1,0 +1,1 @@
+"""The cards on which a student answers a question."""

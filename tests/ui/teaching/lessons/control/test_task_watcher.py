@@ -1,0 +1,142 @@
+"""Tests of tasks that play by themselves, and of dead ends, in the window."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from raftviz.core.sim.actions.types import Copy, Partition, Request
+from raftviz.ui.teaching.lessons.cards.boxes import MARK
+from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
+from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
+from tests.ui.teaching.lessons.student import Student, at_step, look_ahead
+from tests.ui.user import SharedWindow
+
+pytestmark = pytest.mark.slow
+
+TWO_LEADERS = """
+# Two leaders
+
+```{until} Partition the network.
+partitioned
+```
+
+```{until} Let the servers elect a second leader.
+partitioned and leaders == 2
+```
+
+```{solution}
+partition leader
+until leaders == 2 within 5s
+```
+"""
+
+
+def test_the_main_button_plays_a_task_that_only_needs_time(shared_window: SharedWindow) -> None:
+    student = at_step(shared_window, "a-leader-falls", "a-candidate")
+    student.place.buttons.on.click()
+    student.person.wait(10)
+    assert student.run.current.is_done
+
+
+@pytest.mark.long
+def test_a_detour_is_undone_and_a_good_action_plays_on(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, TWO_LEADERS, FIVE), "two-leaders")
+    controller = student.person.window.controller
+    controller.dispatch(Partition(((2,),)))
+    look_ahead(student)
+    assert student.person.window.lessons.tasks.feedback is None
+    student.wait()
+    assert "election" in visible_text(student)
+    assert not student.place.sentence.retry.isVisible()
+    undo = student.place.buttons.undo
+    assert undo.isVisible()
+    undo.click()
+    controller.dispatch(Partition(((1,),)))
+    look_ahead(student)
+    assert controller.session.playback.playing
+
+
+def visible_text(student: Student) -> str:
+    look_ahead(student)
+    QApplication.processEvents()
+    return " ".join(
+        label.text() for label in student.place.findChildren(QLabel) if label.isVisible()
+    )
+
+
+def test_hints_follow_the_moves(shared_window: SharedWindow, tmp_path: Path) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, LOSE, BOARD), "lose-it")
+    student.place.buttons.hint.click()
+    assert "S2 has an empty log." in visible_text(student)
+    student.person.window.controller.dispatch(Copy(1, (2,)))
+    assert "S2 has an empty log." in visible_text(student)
+    student.place.buttons.hint.click()
+    assert "The next step is an election." in visible_text(student)
+    student.place.buttons.hint.click()
+    assert "S3 times out" in visible_text(student)
+
+
+@pytest.mark.long
+def test_a_move_during_the_previous_move_is_undone_alone(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, LOSE, BOARD), "lose-it")
+    for follower in (2, 3):
+        student.person.window.controller.dispatch(Copy(1, (follower,)))
+    assert "no server without x=1 can win any more" not in visible_text(student)
+    student.person.wait(10, frames=100)
+    assert "no server without x=1 can win any more" in visible_text(student)
+    undo = student.place.sentence.retry
+    assert undo.isVisible()
+    undo.click()
+    hosts = student.run.session.moment.state.hosts
+    assert [host.server.log.last_index for host in hosts.values()] == [1, 1, 0, 0, 0]
+
+
+def test_playing_past_the_moment_to_act_offers_a_way_back(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, IN_TIME, FIVE), "in-time")
+    student.run.session.advance_to(student.run.session.time_us + 200_000)
+    student.person.window.controller.pause()
+    student.person.window.controller.refresh()
+    look_ahead(student)
+    assert student.place.sentence.retry.isVisible()
+
+
+PLAY = """
+# Watch
+
+```{play} A client writes.
+request x=1 to S1
+until committed("x=1") within 1s
+```
+"""
+
+
+def test_the_rows_offer_nothing_while_a_play_waits_with_the_clock(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
+    assert student.person.window.logs.moves.offers is None
+
+
+def test_a_play_still_waits_after_an_action(shared_window: SharedWindow, tmp_path: Path) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
+    student.person.window.controller.dispatch(Request("y=2", 1))
+    look_ahead(student)
+    assert "Play" in student.place.buttons.on.text()
+    student.place.buttons.on.click()
+    student.person.wait(10)
+    assert student.run.current.is_done
+
+
+def test_a_waiting_play_looks_neither_like_a_task_nor_like_the_present(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, PLAY, FIVE), "watch")
+    marks = student.place.findChildren(QLabel, MARK)
+    assert [mark.accessibleName() for mark in marks if mark.isVisible()] == ["after Play"]
