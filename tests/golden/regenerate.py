@@ -31,9 +31,14 @@ def main() -> None:
     """Write all of them."""
     from tests.core.explain.explained_run import explanations
     from tests.core.scenario.invalid_scenarios import messages
+    from tests.core.sim.secrecy.rule_table import rule_table
 
     texts = {name: trace_of(name) for name in GOLDEN}
-    texts |= {"explanations": explanations(), "scenario-errors": messages()}
+    texts |= {
+        "explanations": explanations(),
+        "scenario-errors": messages(),
+        "secrecy": rule_table(),
+    }
     for name, text in texts.items():
         golden_path(name).write_text(text, encoding="utf-8", newline="\n")
 

@@ -382,7 +382,7 @@ class Chronicle:
                 milestone.number,
                 milestone.kind,
                 moment.secrecy.hides_conclusions,
-                moment.secrecy.shows_only_facts,
+                moment.secrecy.hides_explanations,
             )
             text = self._texts.get(key) or self._texts.setdefault(
                 key, self._text(milestone, moment)
@@ -405,7 +405,7 @@ class Chronicle:
     def _text(self, milestone: Milestone, moment: Moment) -> Text:
         record, naming = self.branch[milestone.number], moment.naming
         after, event = record.after, record.event
-        if moment.secrecy.shows_only_facts:
+        if moment.secrecy.hides_explanations:
             return fact_sentence(record, milestone, moment)
         if milestone.kind is MilestoneKind.VIOLATION:
             violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)

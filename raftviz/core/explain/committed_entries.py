@@ -24,9 +24,7 @@ def entry_of(committed: CommittedLog, picked: PickedCommit) -> Entry | None:
 
 def is_shown(moment: Moment, picked: PickedCommit) -> bool:
     """Return whether the committed log has a selected entry at this moment, and is not hidden."""
-    secrecy = moment.secrecy
-    is_visible = "commits" in secrecy.details and not secrecy.viewpoint
-    return is_visible and picked in commits_at(moment.committed.log, picked.index)
+    return moment.secrecy.shows_commits and picked in commits_at(moment.committed.log, picked.index)
 
 
 def commit_event(moment: Moment, picked: PickedCommit) -> int | None:

@@ -131,9 +131,7 @@ class _Conflict:
 
     def broken_rule(self) -> Harm:
         """Mark the server that has broken a rule, although no promise may be broken yet."""
-        secrecy = self.moment.secrecy
-        hides_commits = secrecy.hides_conclusions and "commits" in secrecy.withheld
-        if hides_commits and self.violation.property in _ABOUT_COMMITS:
+        if self.moment.secrecy.hides_commit_harm and self.violation.property in _ABOUT_COMMITS:
             return NO_HARM
         servers, words, sentence = violation_note(self.moment, self.violation)
         places = [(server, self.index) for server in servers]

@@ -12,7 +12,7 @@ from raftviz.raft.sentences import Text
 
 def is_told(milestone: Milestone, moment: Moment) -> bool:
     """Return whether a list of events can contain a milestone at this moment."""
-    return milestone.is_fact or not moment.secrecy.shows_only_facts
+    return milestone.is_fact or not moment.secrecy.hides_explanations
 
 
 def fact_sentence(record: Record, milestone: Milestone | None, moment: Moment) -> Text:

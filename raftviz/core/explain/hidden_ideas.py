@@ -61,12 +61,12 @@ def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
     if told.violation is not None and (told.is_violation or not secrecy.shows_terms):
         phrase = phrase if told.is_violation else told.violation.account
         phrase = phrase if secrecy.shows_terms else _whole_without_terms(phrase)
-        phrase = phrase if "roles" in secrecy.details else phrase.without("roles")
+        phrase = phrase if secrecy.shows("roles") else phrase.without("roles")
         is_told = phrase and not _has_hidden_subject(phrase, moment)
         return attrs.evolve(told, phrase=phrase if is_told else _UNTOLD_HARM)
     if not secrecy.shows_terms and moment.last is not None and "terms" in phrase.ideas:
         phrase = phrase.without("terms") or _bare_event(moment.last, moment)
-    if "commits" not in secrecy.details:
+    if not secrecy.shows("commits"):
         phrase = phrase.without("commits")
     if _has_hidden_subject(phrase, moment):
         return Headline(NOTHING_SAID, "")
@@ -74,7 +74,7 @@ def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
 
 
 def _has_hidden_subject(phrase: Phrase, moment: Moment) -> bool:
-    hidden = _SUBJECTS - moment.secrecy.details
+    hidden = _SUBJECTS - moment.secrecy.shown_details
     return bool(hidden and hidden & phrase.ideas)
 
 
@@ -96,14 +96,14 @@ def _bare_event(record: Record, moment: Moment) -> Phrase:
 def shown_text(text: Text, moment: Moment) -> str:
     """Return a phrase as text. If a lesson hides terms or servers, omit the parts that need them."""
     phrase = moment.naming.renamed(text)
-    if "other_servers" not in moment.secrecy.details:
+    if not moment.secrecy.shows("other_servers"):
         phrase = phrase.without("other_servers")
-    return str(phrase.without("terms") if moment.secrecy.hides_terms else phrase)
+    return str(phrase.without("terms") if moment.secrecy.precedes_terms else phrase)
 
 
 def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
     """Return an explanation as text. If a lesson hides terms, omit the parts that need them."""
-    hides_terms = moment.secrecy.hides_terms
+    hides_terms = moment.secrecy.precedes_terms
 
     def plain(text: Text) -> str:
         return shown_text(text, moment) if hides_terms else str(moment.naming.renamed(text))
@@ -130,7 +130,7 @@ def shown_chronicle(lines: "list[ChronicleLine]", moment: Moment) -> "list[Chron
     """If a lesson hides terms, remove them from a chronicle. Omit the headings and the lines that need them."""
     if (naming := moment.naming).clients:
         lines = [attrs.evolve(line, phrase=naming.renamed(line.phrase)) for line in lines]
-    if not moment.secrecy.hides_terms:
+    if not moment.secrecy.precedes_terms:
         return lines
     violated = f"{moment.property_name('')} was violated."
     plain = (

@@ -85,7 +85,7 @@ def changes_in_request(moment: Moment, flight: Flight) -> MemberChanges:
 def _known_logs(moment: Moment, flight: Flight) -> Iterator[Log]:
     """Yield the logs that can contain the entries before those of a request."""
     sent = max(0, flight.cause)
-    if not moment.secrecy.viewpoint:
+    if not moment.secrecy.hides_cluster:
         # The event that sends a request can also append or compact its previous entry.
         for count in (sent, flight.cause + 1):
             yield moment.history.host_at(moment.branch, flight.source, count).server.log

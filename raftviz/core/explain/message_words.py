@@ -277,7 +277,7 @@ def _plain_refusal(message: raft.Message) -> MessageWords:
 def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     plain, term = _plain_refusal(flight.message), getattr(flight.message, "term", 0)
     by_term = MessageWords(f"no: I am in term {term}", f"term {term}", is_refusal_by_term=True)
-    decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
+    decision = None if moment.secrecy.hides_explanations else _decision(moment, flight)
     for because in decision.because if decision else ():
         templates = (_DOUBTED_REFUSALS if because.wording else _REFUSALS).get(because.reason)
         if templates and (because.wording or "exception" not in because.values):
@@ -347,7 +347,7 @@ def _client_text(moment: Moment, flight: Flight) -> str:
     if flight.unknown & {"command", "result", "leader_id"}:
         return "request" if flight.source < 0 else "response"
     if isinstance(message, raft.NotLeader):
-        if "roles" not in moment.secrecy.details:
+        if not moment.secrecy.shows("roles"):
             return _NO.text
         leader = _short(moment.naming.name(message.leader_id))
         return f"no: ask {leader}" if message.leader_id else "no: leader unknown"

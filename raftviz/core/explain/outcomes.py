@@ -40,9 +40,9 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import members_at
 from raftviz.core.sim.moment_counts import event_counts, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
+from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.core.sim.units import NEVER
-from raftviz.core.sim.viewpoint import asked_flight
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
@@ -231,7 +231,7 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
     """Return the sentence about the last event before a moment, or about a property that it violated."""
     if viewpoint := moment.secrecy.viewpoint:
         return Headline(_arrival(moment, viewpoint), "")
-    if not moment.secrecy.shows_only_facts and (move := last_move(moment)):
+    if not moment.secrecy.hides_explanations and (move := last_move(moment)):
         return _move_headline(move, [*violations])
     return _event_headline(moment, violations)
 
@@ -268,7 +268,7 @@ def explained_count(moment: Moment) -> int:
 
 def _event_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
     violation = violation_since(moment.count - 1, moment, violations)
-    if violation and not moment.secrecy.shows_only_facts:
+    if violation and not moment.secrecy.hides_harm:
         return violation_headline(moment, violation)
     if moment.last is not None:
         milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
@@ -299,7 +299,7 @@ def _arrival(moment: Moment, viewpoint: Viewpoint) -> Text:
 def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
     """Return the sentence about the last event before a moment. ``milestone`` is that of this event."""
     record = moment.branch[moment.count - 1]
-    if moment.secrecy.shows_only_facts:
+    if moment.secrecy.hides_explanations:
         return Headline(fact_sentence(record, milestone, moment), "")
     if argument := refusal_argument(moment, milestone):
         return Headline(argument.phrase, argument.section, argument=argument)
@@ -332,7 +332,7 @@ def _announced_commit(moment: Moment, record: Record) -> Headline | None:
     if (
         not record.has(why.SEND_HEARTBEAT)
         or len(record.because) > 1
-        or "commits" not in moment.secrecy.details
+        or not moment.secrecy.shows("commits")
     ):
         return None
     hosts, indexes = hosts_at(moment), dict[int, int]()
@@ -439,8 +439,7 @@ _SOON_US = 10_000_000
 def protection_note(moment: Moment) -> str:
     """If followers block an election to protect their leader, say so, unless this could answer a question."""
     secrecy = moment.secrecy
-    is_secret = secrecy.hides_conclusions or secrecy.hides_later_events or secrecy.viewpoint
-    if is_secret or secrecy.hides_terms or moment.history.is_bug_hunt:
+    if not secrecy.shows_outlook or secrecy.precedes_terms or moment.history.is_bug_hunt:
         return ""
     return str(blocked_election(moment))
 
@@ -457,8 +456,8 @@ def silence(moment: Moment) -> str:
     if (
         leader not in state.hosts
         or state.network.is_whiteboard
-        or moment.secrecy.viewpoint
-        or "heartbeats" not in moment.secrecy.details
+        or moment.secrecy.hides_cluster
+        or not moment.secrecy.shows("heartbeats")
         or state.hosts[leader].is_up
         or not all(isinstance(host.server.role, Follower) for host in running)
         or any(
@@ -472,7 +471,7 @@ def silence(moment: Moment) -> str:
     timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
     expires, first = min(timers, default=(NEVER, 0))
     is_soon = expires - moment.time_us < _SOON_US
-    is_secret = moment.secrecy.hides_conclusions or moment.secrecy.hides_later_events
+    is_secret = not moment.secrecy.shows_outlook
     next_timer = (
         f" {moment.naming.name(first)}'s timer runs out next." if is_soon and not is_secret else ""
     )

@@ -122,10 +122,10 @@ def point_at(
     secrecy = moment.secrecy
     if shown is None:
         shown = milestones.checker.violations_at(moment.branch, moment.count)
-    violations = [] if secrecy.shows_only_facts else shown
-    if secrecy.viewpoint or not moment.count:
+    violations = [] if secrecy.hides_harm else shown
+    if secrecy.hides_cluster or not moment.count:
         point = event_point(moment, violations)
-    elif moment.network.is_whiteboard and not secrecy.shows_only_facts:
+    elif moment.network.is_whiteboard and not secrecy.hides_explanations:
         # The sentence tells a whole move, and not its last event.
         point = event_point(moment, violations)
         subject = argument_subject(point.headline.argument, moment)
@@ -183,7 +183,7 @@ def _completed(
     phrase = point.phrase
     if phrase.kind == MilestoneKind.WIN.name:
         phrase = milestone_words(milestone, moment).whole.of_kind(phrase.kind)
-    elif milestone.kind is MilestoneKind.WIN and moment.secrecy.shows_only_facts:
+    elif milestone.kind is MilestoneKind.WIN and moment.secrecy.hides_explanations:
         phrase = paragraph(phrase, milestone_words(milestone, moment).late_votes)
     if phrase.kind == MilestoneKind.APPEND.name and len(moment.state.hosts) - 1 <= _MOST_COPIES:
         flights = moment.state.flights.values()
@@ -205,7 +205,7 @@ def _events(
     """Yield the numbers of the events that a resting point can tell, the most important one first."""
     branch, last = moment.branch, moment.count - 1
     recent = milestones.told_between(branch, 0, moment.count)[::-1]
-    if moment.secrecy.shows_only_facts:
+    if moment.secrecy.hides_explanations:
         if moment.network.is_whiteboard:
             # A fact from before a hidden violation would be taken for the latest move.
             latest = takewhile(lambda told: told.kind is not MilestoneKind.VIOLATION, recent)
@@ -281,7 +281,7 @@ def only_named(point: StagePoint) -> SentenceSubject:
 def _with_named(point: StagePoint, moment: Moment) -> SentenceSubject:
     """Add all that the sentence names to its subject. While a question is asked, a mark would be a hint."""
     subject, phrase, secrecy = point.subject, point.phrase, moment.secrecy
-    if secrecy.shows_only_facts or subject.argument:
+    if secrecy.hides_marks or subject.argument:
         return subject
     present = moment.state.hosts.keys() | moment.state.clients.keys()
     named = ((phrase.servers | phrase.clients) & present) - secrecy.unmarked_servers

@@ -129,7 +129,7 @@ def milestone_subject(
     """Return ``subject_of`` a moment after at least one event. ``milestone`` is that of the last event."""
     if viewpoint := explained.secrecy.viewpoint:
         return SentenceSubject(actors=(viewpoint.server,))
-    if explained.secrecy.shows_only_facts:
+    if explained.secrecy.hides_marks:
         return NO_SUBJECT
     number = explained.count - 1
     record = explained.branch[number]

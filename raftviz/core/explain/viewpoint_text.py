@@ -5,7 +5,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.core.sim.viewpoint import LAST, PREVIOUS, asked_flight, has_confirmed
+from raftviz.core.sim.secrecy.viewpoint import LAST, PREVIOUS, asked_flight, has_confirmed
 
 
 def seen_server_text(moment: Moment, number: int) -> str:
@@ -15,7 +15,7 @@ def seen_server_text(moment: Moment, number: int) -> str:
     if not host.unknown:
         word = role_in_cluster(server, moment.history.settings.configuration)
         lines = [f"{name} (you), {word}, term {server.current_term}"]
-        if not moment.secrecy.details.isdisjoint(("votes", "voted_for")):
+        if not moment.secrecy.shown_details.isdisjoint(("votes", "voted_for")):
             vote = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "not voted"
             lines.append(f"You have {vote} in this term.")
             lines += [

@@ -58,7 +58,7 @@ def _request(
     if moment.history.is_live and host is not leader_of(hosts):
         obstacle = "the clients of a real cluster find the leader themselves"
     # Such a lesson could not explain why a follower rejects the request.
-    needs_leader = secrecy.precedes_raft and "other_servers" in secrecy.details
+    needs_leader = secrecy.precedes_raft and secrecy.shows("other_servers")
     has_button = host.is_up and (isinstance(host.server.role, Leader) or not needs_leader)
     return offer_of(
         moment,
@@ -78,14 +78,14 @@ def client_offers(moment: Moment, client: int) -> Iterator[Offer]:
 
 def repetitions(moment: Moment, client: int) -> Iterator[Offer]:
     """Yield the repetition of a client's request at each visible server."""
-    for server in moment.servers if "other_servers" in moment.secrecy.details else (1,):
+    for server in moment.servers if moment.secrecy.shows("other_servers") else (1,):
         yield repetition(moment, client, server).for_server(server)
 
 
 def repetition(moment: Moment, client: int, server: int) -> Offer:
     """Return the offer to let a waiting client ask a server again."""
     host, secrecy, name = moment.state.hosts[server], moment.secrecy, moment.naming.name
-    shows_role = "roles" in secrecy.details and server not in secrecy.unmarked_servers
+    shows_role = secrecy.shows("roles") and server not in secrecy.unmarked_servers
     label = title = f"{name(client)} asks {name(server)}"
     if not host.is_up:
         title += f" ({host.status_word})"

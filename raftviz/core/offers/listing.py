@@ -101,7 +101,7 @@ CLUSTER_OFFERS = {
 
 def _server_offers(moment: Moment, server: int) -> Iterator[Offer]:
     host, secrecy = moment.state.hosts[server], moment.secrecy
-    knows_terms = not secrecy.hides_terms
+    knows_terms = not secrecy.precedes_terms
     yield server_offer(moment, acts.Restart if host.status is CRASHED else acts.Crash, server)
     yield timer_offer(moment, server)
     yield clients.write_offer(moment, server)
@@ -143,7 +143,7 @@ def _exchange_offers(moment: Moment, server: int) -> Iterator[Offer]:
 def timer_offer(moment: Moment, server: int) -> Offer:
     """Return what a server does when its timer expires. A paused server must resume first."""
     state, secrecy = moment.state, moment.secrecy
-    host, has_roles = state.hosts[server], "roles" in secrecy.details
+    host, has_roles = state.hosts[server], secrecy.shows("roles")
     is_leader = isinstance(host.server.role, Leader)
     if host.status is PAUSED:
         return server_offer(moment, acts.Resume, server)
@@ -155,7 +155,7 @@ def timer_offer(moment: Moment, server: int) -> Offer:
         return moves.move_offer(moment, "timeout", "Time out", acts.Elect(server))
     if is_leader and has_roles:
         names = "timeout", "Heartbeat", f"Send the heartbeats of {moment.naming.name(server)}"
-        is_known = "heartbeats" in secrecy.details and not secrecy.hides_terms
+        is_known = secrecy.shows("heartbeats") and not secrecy.precedes_terms
         return offer_of(moment, names, acts.Timeout(server), has_button=is_known)
     configuration = moment.history.cluster.configuration_of(host.server)
     may_start = configuration.has_vote(server) or (

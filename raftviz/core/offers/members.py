@@ -14,7 +14,7 @@ from raftviz.core.sim.members import members_at, wanted_voters_at
 def membership_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     """Return *Remove* and *Add*. For a server without a vote, *Add* comes first."""
     name, members = moment.naming.name(server), members_at(moment).configuration
-    voters, has_button = wanted_voters_at(moment), not moment.secrecy.hides_terms
+    voters, has_button = wanted_voters_at(moment), not moment.secrecy.precedes_terms
     names = "add-member", "Add", f"Add {name} to the cluster"
     obstacle = f"{name} already has a vote" if server in voters else ""
     adding = offer_of(

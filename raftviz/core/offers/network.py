@@ -100,7 +100,7 @@ def side_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
 
 def _side_move(moment: Moment, names: tuple[str, str, str], move: acts.Action | None) -> Offer:
     obstacle = "" if move else "this would not change the sides"
-    has_others = "other_servers" in moment.secrecy.details
+    has_others = moment.secrecy.shows("other_servers")
     return offer_of(moment, names, move or acts.Partition(()), obstacle, has_button=has_others)
 
 

@@ -24,7 +24,7 @@ from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.recorded_position import continuing_history
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.world import World
 
@@ -46,7 +46,7 @@ class Detour(Session):
             self.use_world(World.at(self.history, self.branch, time_us=moment.time_us))
             self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
             self._prepare([Hold(selector_of(flight)) for flight in _waiting_flights(moment)])
-        self._of_slide = attrs.evolve(moment.secrecy, viewpoint=None, unmarked_servers=frozenset())
+        self._of_slide = moment.secrecy.in_detour
         self.origin, self._start = origin, self.cursor
         self._waiting = [flight.id for flight in _waiting_flights(moment)]
         self._has_gone_on = False

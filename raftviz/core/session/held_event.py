@@ -6,7 +6,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Moment
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
 HOLD_S = 2.0
 """During playback, the sentence stays for this number of seconds, unless a heavier milestone happens."""
@@ -59,15 +59,7 @@ class HeldEvent:
     @property
     def _shown(self) -> tuple[object, ...]:
         """Everything on which the words and the subject of the sentence depend."""
-        secrecy = self._secrecy
-        hidden = (
-            secrecy.hides_conclusions,
-            secrecy.shows_only_facts,
-            secrecy.shows_terms,
-            secrecy.details,
-            secrecy.unmarked_servers,
-        )
-        return self._branch, self._count, self._weight, hidden
+        return self._branch, self._count, self._weight, self._secrecy.wording_key
 
     def _tell_next(self, session: Session, now_s: float) -> None:
         if not self._waiting:

@@ -150,8 +150,7 @@ class HistoryCursor:
         """Whether the user explores a run with a clock freely, so that a pause tells the newest news."""
         secrecy, staging = self.spoilers.secrecy, self.staging
         has_author = staging.is_lesson or staging.is_slide or self.spoilers.of_lesson
-        has_question = secrecy.viewpoint or secrecy.shows_only_facts
-        return not (has_author or has_question or self.is_on_whiteboard)
+        return not (has_author or secrecy.hides_explanations or self.is_on_whiteboard)
 
     @property
     def told_moment(self) -> Moment:
@@ -188,7 +187,7 @@ class HistoryCursor:
     def violations(self) -> list[Violation]:
         """The violations of properties that happened before the displayed time. A question hides them."""
         found = self.checker.violations_at(self.branch, self.count)
-        return [] if found and self.spoilers.secrecy.shows_only_facts else found
+        return [] if found and self.spoilers.secrecy.hides_harm else found
 
     def is_violation(self, number: int) -> bool:
         """Return whether the event with the index ``number`` has violated a property."""

@@ -200,10 +200,10 @@ class Milestones:
 
     def told_moment(self, moment: Moment) -> Moment:
         """Return the moment after the event that the sentence tells at a paused moment."""
-        if moment.secrecy.viewpoint or moment.network.is_whiteboard:
+        if moment.secrecy.hides_cluster or moment.network.is_whiteboard:
             return moment
         told, branch, count = self.told(moment.branch, moment.count), moment.branch, moment.count
-        if moment.secrecy.shows_only_facts:
+        if moment.secrecy.hides_explanations:
             facts = (
                 milestone
                 for milestone in reversed(self.told_between(branch, 0, count))

@@ -97,7 +97,11 @@ def newest_news(
 
 def age_us(told: Moment, shown: Moment) -> int:
     """Return how long before the ``shown`` time the last event of ``told`` happened, or 0 without a clock."""
-    if not 0 < told.count <= shown.count or shown.network.is_whiteboard or shown.secrecy.viewpoint:
+    if (
+        not 0 < told.count <= shown.count
+        or shown.network.is_whiteboard
+        or shown.secrecy.hides_cluster
+    ):
         return 0
     if not shown.history.times.is_exact:
         return 0
@@ -136,7 +140,7 @@ def _ends_short_write(record: Record, moment: Moment) -> bool:
 
 def _is_short(cause: int, done_us: int, moment: Moment) -> bool:
     """Return whether the disk write of an event is not shown, and is faster than a message."""
-    if cause < 0 or "disks" in moment.secrecy.details:
+    if cause < 0 or moment.secrecy.shows("disks"):
         return False
     return done_us - moment.branch[cause].time_us < moment.network.quality.latency_us[0]
 
@@ -145,7 +149,7 @@ def _has_news(moment: Moment) -> bool:
     """Return whether the last event is news. An action is not counted, because it has a step of its own."""
     last = moment.branch[moment.count - 1]
     event = last.event
-    is_hidden = "other_servers" not in moment.secrecy.details and last.part > 1
+    is_hidden = not moment.secrecy.shows("other_servers") and last.part > 1
     if is_hidden or isinstance(event, Acted):
         return False
     return any(matters(flight, moment) for flight in last.flights) or _has_effect(last, moment)
@@ -158,7 +162,7 @@ def _has_effect(last: Record, moment: Moment) -> bool:
             return moment.history.is_recording
         case Lost():
             return event.why == "dropped" or matters(event.flight, moment)
-        case Wrote() if event.failed or "disks" in moment.secrecy.details:
+        case Wrote() if event.failed or moment.secrecy.shows("disks"):
             return True
         case Delivered() if isinstance(event.flight.message, (*VOTE_REQUESTS, ClientRequest)):
             return matters(event.flight, moment)
@@ -276,7 +280,7 @@ def _is_awaited(leader: Server, follower: int, index: int, round_: int, moment: 
         return True
     is_open = index > leader.commit_index or role.tasks.change
     is_new = index > role.match_index.get(follower, index)
-    return is_new and bool(is_open or "indexes" in moment.secrecy.details)
+    return is_new and bool(is_open or moment.secrecy.shows("indexes"))
 
 
 def moments_ahead(moment: Moment, elections: int = _QUIET_ELECTIONS) -> Iterator[Moment]:

@@ -161,7 +161,7 @@ class Session(HistoryCursor):
         moment = self.moment
         if not moment.secrecy.awaits_prediction:
             return self.bookmarks
-        if moment.secrecy.shows_only_facts:
+        if moment.secrecy.hides_marks:
             return ()
         return tuple(bookmark for bookmark in self.bookmarks if bookmark.time_us <= moment.known_us)
 
@@ -171,7 +171,7 @@ class Session(HistoryCursor):
         moment = self.moment
         if not moment.secrecy.awaits_prediction:
             return self.checker.violations
-        if moment.secrecy.shows_only_facts:
+        if moment.secrecy.hides_harm:
             return []
         return self.checker.violations_at(self.branch, moment.known_count)
 

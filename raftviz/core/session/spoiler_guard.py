@@ -5,7 +5,8 @@ from collections.abc import Callable
 import attrs
 
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
-from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.sources import given_by_slide, of_slide
 from raftviz.core.sim.staging import UNSTAGED, Staging
 
 
@@ -36,8 +37,8 @@ class SpoilerGuard:
 
     @property
     def given(self) -> Details:
-        """The conclusions that stay during the vote of a slide: only values, and only if it names them."""
-        return self.of_slide.named & {"values"}
+        """The conclusions that stay during the vote of a slide."""
+        return given_by_slide(self.of_slide)
 
     @property
     def staging(self) -> Staging:
@@ -50,21 +51,10 @@ class SpoilerGuard:
     @property
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
-        if self.of_lesson:
-            secrecy = self.of_lesson()
-        else:
-            details = self.details
-            secrecy = (
-                NO_SECRETS
-                if details is USUAL_DETAILS
-                else Secrecy(details=details, given=self.given)
-            )
-        if hidden := self.of_slide.hidden:
-            secrecy = attrs.evolve(secrecy, withheld=secrecy.withheld | hidden)
-        if self.mentions:
-            secrecy = attrs.evolve(secrecy, mentions=secrecy.mentions | self.mentions)
+        step = self.of_lesson() if self.of_lesson else None
+        secrecy = of_slide(self.level, self.of_slide, self.mentions, step)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)
         if self.is_slide and not secrecy.hides_later_events:
-            return attrs.evolve(secrecy, known_count=0, known_us=0)
+            return secrecy.known_until()
         return secrecy

@@ -47,7 +47,7 @@ def before_write(moment: Moment) -> Moment:
 
 
 def _passes_writes(moment: Moment) -> bool:
-    return "disks" not in moment.secrecy.details and not moment.network.is_whiteboard
+    return not moment.secrecy.shows("disks") and not moment.network.is_whiteboard
 
 
 def _is_passed_write(moment: Moment, number: int) -> bool:

@@ -8,7 +8,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, History, Moment
-from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.core.sim.staging import UNSTAGED, Staging
 
 

@@ -30,7 +30,7 @@ from raftviz.core.sim.events import Acted, Delivered, Event, Lost, TimedOut
 from raftviz.core.sim.host import Host, empty_host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.run_proof import RunProof
-from raftviz.core.sim.secrecy import NO_SECRETS, UNNAMED_PROPERTY, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, UNNAMED_PROPERTY, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import IN_RECORDING, UNSTAGED, Permissions, Staging
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay

@@ -12,7 +12,7 @@ from raftviz.core.session.selection import Picked, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.moments import SPEEDS, ShownMoment
 from raftviz.teaching.classes.retold_step import retold_step
@@ -298,12 +298,7 @@ class PreparedSlide:
         )
         questions = tuple(filter(None, [prediction]))
         guard = self.session.spoilers
-        secrecy = Secrecy(
-            details=guard.details,
-            given=guard.given,
-            withheld=guard.of_slide.hidden,
-            mentions=guard.mentions,
-        )
+        secrecy = of_slide(guard.level, guard.of_slide, guard.mentions)
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction, names))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)

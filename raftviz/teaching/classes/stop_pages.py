@@ -178,7 +178,7 @@ def _with_sliders(pages: Sequence[StopPage], step: StepProgress) -> list[StopPag
 
 def _with_fitting_picture(page: StopPage) -> StopPage:
     """Remove the ring or the logs from a lesson's page if it is not about them. A decision needs both."""
-    if len(page.sides) != 1 or page.sides[0].moment.secrecy.viewpoint:
+    if len(page.sides) != 1 or page.sides[0].moment.secrecy.hides_cluster:
         return page
     logs = [host.server.log for host in page.sides[0].moment.state.hosts.values()]
     main_topics = page.question_topics if page.question else page.topics
@@ -248,13 +248,13 @@ def _question_page(
 
 def _timers(sides: PicturePage) -> Iterator[str]:
     """Yield the election timers as numbers, because a class cannot compare their arcs from afar."""
-    for moment in (side.moment for side in sides if not side.moment.secrecy.viewpoint):
+    for moment in (side.moment for side in sides if not side.moment.secrecy.hides_cluster):
         left = [
             f"{moment.naming.name(host.id)} in {(host.timer_us - moment.time_us) / 1000:.0f}\xa0ms"
             for host in moment.state.hosts.values()
             if host.is_up and host.timer_us < NEVER and not isinstance(host.server.role, Leader)
         ]
-        if left and "timers" in moment.secrecy.details:
+        if left and moment.secrecy.shows("timers"):
             yield f"The timers will run out: {', '.join(left)}."
 
 

@@ -29,7 +29,7 @@ from raftviz.core.sim.actions.types import (
 )
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.sentences import Text, as_phrase, paragraph, say
 from raftviz.teaching.classes.story_outline import outcomes, steps_down, user_actions
@@ -42,7 +42,7 @@ STEP_NAME = re.compile(r"story step \d+")
 
 def slide_moment(session: Session, cursor: Cursor) -> Moment:
     """Return a position as a slide without a question shows it."""
-    secrecy, staging = Secrecy(details=session.spoilers.details), Staging(is_slide=True)
+    secrecy, staging = of_slide(session.spoilers.details), Staging(is_slide=True)
     return Moment(
         session.history, cursor.branch, cursor.count, int(cursor.time_us), secrecy, staging
     )

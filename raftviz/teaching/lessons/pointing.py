@@ -19,7 +19,7 @@ from raftviz.core.session.selection import Picked, PickedEntry, PickedMessage, P
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.state_view import StateView, StoredEntry
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.system.word_lists import listed
@@ -199,7 +199,7 @@ def without_answers(secrecy: Secrecy, questions: Iterable[Question]) -> Secrecy:
     shown = (
         question.answering_details for question in questions if isinstance(question, PointQuestion)
     )
-    return attrs.evolve(secrecy, details=secrecy.details.difference(*shown))
+    return secrecy.without(frozenset().union(*shown))
 
 
 def targets_of(question: Question, servers: int) -> dict[float, Target]:

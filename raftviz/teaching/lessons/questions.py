@@ -14,7 +14,7 @@ from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.core.sim.state_view import StateView
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.messages import (

@@ -76,7 +76,7 @@ class CommandActions:
 
     def update(self) -> None:
         """Update the texts and check marks of all menu entries, and enable or disable them."""
-        is_deciding = bool(self._context.session.session.spoilers.secrecy.viewpoint)
+        is_deciding = self._context.session.session.spoilers.secrecy.hides_cluster
         for command in _CONDITIONAL:
             action = self._context.actions[command.id]
             obstacle = self._obstacle(command, is_deciding=is_deciding)

@@ -49,7 +49,7 @@ class ViewUpdater(QObject):
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""
         window, session = self._window, self._controller.session
-        if self._compare.showing and session.spoilers.secrecy.viewpoint:
+        if self._compare.showing and session.spoilers.secrecy.hides_cluster:
             self._compare.toggle()  # A comparison shows more than the deciding server knows.
         if self._compare.showing:
             self._compare.show_moment()
@@ -95,7 +95,7 @@ class ViewUpdater(QObject):
         window, moment, violations = self._window, session.moment, session.violations
         # Update the violations only if they have changed, because the list can be long.
         secrecy = moment.secrecy
-        hides_names = secrecy.hides_terms or moment.staging.is_slide
+        hides_names = secrecy.precedes_terms or moment.staging.is_slide
         if (violations, hides_names) != (self._violations, self._hides_names):
             self._violations, self._hides_names = violations, hides_names
             window.stage.set_violations(violations)

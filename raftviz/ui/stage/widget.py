@@ -102,7 +102,7 @@ class Stage(QWidget):
             self._settled = min(
                 self._settled, moment.count, moment.branch.shared_with(before.branch)
             )
-        decided = self._decided = moment if moment.secrecy.viewpoint else self._decided
+        decided = self._decided = moment if moment.secrecy.hides_cluster else self._decided
         if decided and decided.history is not moment.history:
             self._decided = None
         elif decided and decided.count <= min(
@@ -167,7 +167,7 @@ class Stage(QWidget):
                 state = outlined(state, self._slide.ring)
             self._state, self._state_of = state, of
         clock = AT_REST
-        if not self._has_reduced_motion and not moment.secrecy.viewpoint:
+        if not self._has_reduced_motion and not moment.secrecy.hides_cluster:
             is_resting = self._rest.state() is QVariantAnimation.State.Running
             rest = self._rest.currentTime() / REST_MS if is_resting else 0.0
             clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
@@ -222,7 +222,7 @@ class Stage(QWidget):
 
     @property
     def _has_logs(self) -> bool:
-        if self._state is None or self._state.moment.secrecy.viewpoint:
+        if self._state is None or self._state.moment.secrecy.hides_cluster:
             return True
         if self._state.moment.secrecy.hides_cards:
             return False

@@ -21,7 +21,8 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Branch, Record
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.system.wide_text import estimated_words
 from raftviz.tools.consequences.consequence import Continuation
@@ -99,11 +100,7 @@ class ContinuationSession(Session):
         """Continue the session ``home`` from ``start``, where the student has decided for the server ``me``."""
         checker = side_checker(home, continuation.origin(start), name)
         stops, known = continuation.open(checker, start, name), home.spoilers.secrecy
-        secrecy = Secrecy(
-            hides_terms=known.hides_terms,
-            details=known.details if details is None else details,
-            withheld=known.withheld,
-        )
+        secrecy = of_story(known, details)
         session = cls(checker, stops, continuation.texts, secrecy)
         staging = attrs.evolve(
             WATCHED_STORY,

@@ -11,7 +11,7 @@ from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.variants import VARIANTS

@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.history import History, Moment
 from raftviz.core.sim.partial_state import PartlyKnownHost
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history

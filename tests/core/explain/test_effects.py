@@ -10,7 +10,7 @@ from raftviz.core.explain.effects import effects_since, merged
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from tests.core.explain.chronicle_lines import lines
 from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, sentence

@@ -15,7 +15,7 @@ from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.reasons import explain
@@ -75,7 +75,7 @@ def test_a_headline_knows_the_entries_in_its_text(seed):
 @pytest.mark.slow
 @each_run
 def test_no_page_of_an_event_names_a_hidden_term(seed):
-    *_, end = moments(seed, Secrecy(hides_terms=True))
+    *_, end = moments(seed, Secrecy(precedes_terms=True))
     causality = CausalityIndex(end.history, end.branch)
     for number in range(end.count):
         page = shown_page(build_page(causality, end, PickedEvent(number)), end)

@@ -15,7 +15,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Phase, Secrecy
 from raftviz.core.sim.staging import (
     Staging,
 )
@@ -109,7 +109,7 @@ def test_an_election_without_the_argument(moves, cluster):
     [
         OPEN_QUESTION,
         Secrecy(unmarked_servers=frozenset({3})),
-        Secrecy(hides_conclusions=True),
+        Secrecy(phase=Phase.PENDING),
         Secrecy(withheld=frozenset({"majorities"})),
     ],
 )
@@ -180,7 +180,7 @@ def test_a_lesson_shows_the_majority_with_an_entry_that_is_not_committed():
 
 
 def test_an_open_question_hides_the_majorities_of_the_position():
-    secrecy = Secrecy(hides_conclusions=True, details=USUAL_DETAILS | {"majorities"})
+    secrecy = Secrecy(phase=Phase.PENDING, details=USUAL_DETAILS | {"majorities"})
     assert told(board(COMMITTED), secrecy).subject.argument is None
 
 

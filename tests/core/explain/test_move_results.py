@@ -8,7 +8,7 @@ from raftviz.core.explain.answer_text import election_outlook
 from raftviz.core.explain.moves.story_text import entry_names
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.receipts import receipt_words, receipts_at
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import (
     ONLY_WATCHING,
     Staging,

@@ -10,7 +10,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Wrote
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.raft.addresses import mention
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.reasons import WIN_ELECTION

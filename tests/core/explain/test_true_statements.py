@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.reference.rulebook import RULES
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation

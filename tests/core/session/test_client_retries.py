@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import QUIET, REQUESTS_REPEAT
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from tests.core.sim.whiteboards import WRITTEN, board, play, sentence
 
 LOST_RESULT = "copy S1 -> S2 S3 but lose result"

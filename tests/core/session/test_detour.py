@@ -9,7 +9,7 @@ from raftviz.core.session.detour import Detour, detour_from
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Elect, Timeout
 from raftviz.core.sim.details import BASIC_DETAILS
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import (
     Staging,
@@ -100,4 +100,4 @@ def test_a_fault_alone_does_not_answer_an_open_question():
     detour = detour_from(board(WRITTEN).moment, OPEN_QUESTION)
     detour.dispatch(Crash(2))
     detour.finish_move()
-    assert detour.moment.secrecy.shows_only_facts
+    assert detour.moment.secrecy.hides_explanations

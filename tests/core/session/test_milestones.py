@@ -10,7 +10,7 @@ from raftviz.core.session.milestone_index import MOST_STOPS
 from raftviz.core.session.milestones import MilestoneKind, Weight
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why

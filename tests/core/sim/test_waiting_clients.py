@@ -8,7 +8,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Request, Wake
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.files.startup_document import open_session

@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Crash, Drop, Whiteboard
 from raftviz.core.sim.recorded_position import why_not_continued
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader

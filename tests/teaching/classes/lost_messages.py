@@ -5,7 +5,7 @@ from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Drop
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import State
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.classes.what_if.sent_messages import PastMessage
 
 

@@ -7,7 +7,7 @@ from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
 from tests.core.sim.whiteboards import play
 from tests.teaching.classes.going_on_campaign import PLANS, fault_of, refutation, results

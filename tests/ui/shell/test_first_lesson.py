@@ -32,7 +32,7 @@ def test_before_raft_the_status_bar_names_no_guarantee(person: Person) -> None:
 
 def test_a_passenger_keeps_the_ticket_during_a_question() -> None:
     moment = step_of("why-agree", "three-servers-one-table").session.moment
-    assert moment.secrecy.shows_only_facts
+    assert moment.secrecy.hides_explanations
     harm = harm_at(moment, ())
     shown = [client_state(moment, client, harm) for client in moment.state.clients.values()]
     assert "Ann got seat 1" in [client.words for client in shown]

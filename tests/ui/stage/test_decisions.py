@@ -12,7 +12,7 @@ from raftviz.core.explain.decision_text import arrival_text
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.viewpoint import as_seen
+from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.source import LessonText

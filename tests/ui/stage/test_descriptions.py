@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 from tests.core.sim.worlds import do, led_by, run

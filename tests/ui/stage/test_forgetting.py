@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.details import LEVELS
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Log
 from raftviz.raft.server import Persistent

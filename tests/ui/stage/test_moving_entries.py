@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.widget import Stage
 from tests.core.explain.moments import after

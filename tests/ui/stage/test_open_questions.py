@@ -14,7 +14,7 @@ from raftviz.core.session.selection import PickedClient, PickedMessage, PickedSe
 from raftviz.core.session.session import Session
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
@@ -307,7 +307,7 @@ def test_the_conclusions_return_with_the_answer() -> None:
 
 def test_a_step_can_keep_the_commits_for_its_question() -> None:
     run = start_lesson(KNOWN_COMMIT)
-    assert run.secrecy.shows_only_facts
+    assert run.secrecy.hides_explanations
     assert any(isinstance(piece.look, BandLook) for piece in drawn_logs(run.session.moment))
 
 
@@ -369,7 +369,7 @@ def test_a_step_keeps_no_committed_log_that_is_the_answer(where: str) -> None:
 def test_no_text_names_a_server_that_the_stage_hides() -> None:
     moment = start_lesson(watching(ONE_SERVER)).session.moment
     assert "other_servers" not in moment.secrecy.details
-    with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, hides_terms=False))
+    with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, precedes_terms=False))
     texts = [
         text
         for moment in (moment, with_terms)
@@ -398,7 +398,7 @@ def test_a_slide_and_its_page_keep_values_for_a_vote_only_by_name(detail: str) -
     (slide,) = slides_of(own_plan().replace(b"  at:", f"  show: {detail}\n  at:".encode()))
     (run,) = slide.shared_runs("A vote")
     for moment in (slide.session.moment, next(run.moments(run.stretches[0]))):
-        assert moment.secrecy.shows_only_facts
+        assert moment.secrecy.hides_explanations
         assert shows_values(moment) == (detail == "values")
 
 

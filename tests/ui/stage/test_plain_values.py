@@ -11,7 +11,7 @@ import pytest
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.history import Branch, History, Moment, State
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.ui import stage
 from raftviz.ui.stage.model.cards.table import logs_table

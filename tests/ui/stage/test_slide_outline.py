@@ -11,7 +11,7 @@ from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.point import resting_point
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.classes.slides import preparing

@@ -9,7 +9,7 @@ from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.receipts import Receipt
 from raftviz.core.explain.subject import argument_subject
 from raftviz.core.session.selection import PickedClient, PickedEntry
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SeatsMachine
 from raftviz.ui.panels.selection.model import inspect
@@ -96,7 +96,7 @@ def test_a_side_counts_both_lists_of_voters():
 def test_a_side_counts_both_lists_while_its_conclusion_is_hidden():
     script = f"{THREE}; members S1 S2 S3 S4 S5; copy S3 -> S1 S2 S4 S5 up to 2; partition S1 S2"
     moment = now(after(script))
-    hidden = attrs.evolve(moment, secrecy=Secrecy(hides_conclusions=True))
+    hidden = attrs.evolve(moment, secrecy=Secrecy(phase=Phase.PENDING))
     assert "1 of 3 old, 3 of 5 new" in {side.size_words for side in stage_state(hidden).sides}
 
 

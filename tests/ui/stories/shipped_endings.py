@@ -1,6 +1,6 @@
 """Lists the stories with two endings that raftviz ships: those of verdicts, and those of lessons."""
 
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun

@@ -3,7 +3,7 @@
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import SideStory, StoryStops
 

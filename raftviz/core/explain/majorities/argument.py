@@ -60,10 +60,7 @@ def may_argue(moment: Moment) -> bool:
     """Return whether the stage can show an argument. It would answer an open question, or betray a hidden bug."""
     secrecy, history = moment.secrecy, moment.history
     return (
-        secrecy.shows_terms
-        and {"roles", "other_servers"} <= secrecy.details
-        and "majorities" not in secrecy.withheld
-        and not (secrecy.hides_conclusions or secrecy.unmarked_servers)
+        secrecy.shows_arguments
         and not (history.is_bug_hunt or history.is_recording)
         and len(moment.servers) <= _MOST_SERVERS
     )

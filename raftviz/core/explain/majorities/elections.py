@@ -46,9 +46,7 @@ def refusal_argument(moment: Moment, milestone: Milestone | None) -> Argument | 
     With the clock, only lessons and the detail ``majorities`` ask for this argument.
     """
     record, secrecy = moment.last, moment.secrecy
-    is_wanted = (
-        moment.staging.is_lesson or moment.staging.is_slide or "majorities" in secrecy.details
-    )
+    is_wanted = moment.staging.is_lesson or moment.staging.is_slide or secrecy.shows("majorities")
     if not (is_wanted or moment.network.is_whiteboard):
         return None
     if record is None or not isinstance(record.event, Delivered):
@@ -165,7 +163,7 @@ def shown_majorities(moment: Moment) -> Argument | None:
 
     Of more than two such groups, it returns the oldest and the newest one.
     """
-    if not ("majorities" in moment.secrecy.details and may_argue(moment)) or quorums_at(moment):
+    if not (moment.secrecy.shows("majorities") and may_argue(moment)) or quorums_at(moment):
         return None
     entry, name = _last_majority_entry(moment), moment.naming.mention
     found = [holders_group(moment, entry)] if entry else []

@@ -337,7 +337,7 @@ class _MoveTeller:
                 if record.before.server.current_term < self._hosts[record.part].server.current_term
             }
             secrecy, effect = self._moment.secrecy, ", and changed no log."
-            if informed and not (secrecy.hides_terms or secrecy.hides_conclusions):
+            if informed and not (secrecy.precedes_terms or secrecy.hides_conclusions):
                 effect = ". {informed} learned of <term> {term}."
             sentence = say(
                 "The request of the <leader> {leader} reached {servers}" + effect,

@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.quorum_counts import QuorumCount
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.raft.addresses import Naming, mention, mentions
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.log import Command

@@ -52,7 +52,7 @@ _WORD = re.compile(r"""(?:"[^"]*"|'[^']*')|\b([a-z_]+)\b""")
 def _is_on_screen(question: Question, run: LessonRun) -> bool:
     """Return whether the picture shows all that the answer depends on, while the question is open."""
     secrecy = secrecy_of(run.current, run.lesson.servers, USUAL_DETAILS)
-    details = without_answers(secrecy.only_facts, [question]).details
+    details = without_answers(secrecy.only_facts, [question]).shown_details
     shown = {word for detail in details for word in _SHOWN_WITH.get(detail, "").split()}
     asked = question.where if isinstance(question, PointQuestion) else question.answer
     conditions = [asked] if asked else [option.condition for option in question.options]

@@ -41,7 +41,7 @@ def result_headline(
 
 def offers_reasons(run: LessonRun, point: StagePoint) -> bool:
     """Return whether *Why?* follows a sentence. A lesson explains its events itself, unless it is about rules or bugs."""
-    if point.explained is None or point.explained.secrecy.shows_only_facts:
+    if point.explained is None or point.explained.secrecy.hides_marks:
         return False
     is_clue = point.headline.is_violation and run.session.history.is_bug_hunt
     return (is_clue and run.secrecy.shows_terms) or uses_rules(run.lesson, run.current.step)
@@ -63,7 +63,7 @@ def _lacks_words(run: LessonRun) -> bool:
     This is so while the student plays or has paused the run, and after a move that no text answers.
     """
     session, step = run.session, run.current
-    if step.study or run.secrecy.viewpoint:
+    if step.study or run.secrecy.hides_cluster:
         return False
     if session.playback.playing:
         is_unfinished = session.is_on_whiteboard and not rests(session.moment)
@@ -119,7 +119,7 @@ def _open_texts(run: LessonRun) -> Iterator[str]:
 def needs_play_bar(run: LessonRun) -> bool:
     """Return whether the step has events to watch again, a clock that may run, or a task with a tool."""
     session, step = run.session, run.current
-    if run.secrecy.viewpoint or step.study:
+    if run.secrecy.hides_cluster or step.study:
         return False
     start, present = step.student_start, run.reveals.present
     has_events = present.branch is not start.branch or present.count != start.count

@@ -3,12 +3,11 @@
 import re
 from functools import lru_cache
 
-import attrs
-
 from raftviz.core.sim.decisions.compared_entries import compared_entries
 from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.history import History
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Phase, Secrecy
+from raftviz.core.sim.secrecy.sources import of_step
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging, VerdictMarks
 from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.mentions import points_at_messages
@@ -93,37 +92,32 @@ def secrecy_of(
         # The step has hidden the commits for its questions, so the picture now shows the answer.
         change, hides_conclusions = change.then(DetailChange(frozenset({"commits"}))), False
     hides_clients = bool(questions) and hides_conclusions and "commits" in change.hidden
-    secrecy = Secrecy(
-        bool(questions) or hides_conclusions,
+    asked = questions.get(progress.block_index)
+    # To find a bug, students experiment and move freely in time.
+    is_reached = asked is not None and not asked.about_bug
+    phase = Phase.PENDING if questions or hides_conclusions else Phase.FREE
+    # A decision is asked only when the review of the previous one has ended, so the run decides about it.
+    if is_reached and not (
+        shows_past or progress.block_index in progress.answers or progress.open_decision
+    ):
+        phase = Phase.ASKED
+    choices = (_servers_of(question, servers) for question in questions.values())
+    secrecy = of_step(
+        level,
+        change,
+        phase,
+        given=given.union(*(directive.details.shown for directive in directives)),
+        mentions=progress.step.mentions,
+        unmarked_servers=frozenset[int]().union(*choices),
         hides_clients=hides_clients,
         hides_responses=hides_clients and not _needs_messages(progress, servers),
         hides_cards=bool(questions) and any(directive.hides_cards for directive in directives),
-        hides_terms="terms" in change.hidden,
-        withheld=change.hidden,
-        details=change.applied_to(level),
-        given=given.union(*(directive.details.shown for directive in directives)),
-        mentions=progress.step.mentions,
     )
-    if not questions:
-        return secrecy
-    secrecy = without_answers(secrecy, questions.values())
-    unmarked = frozenset[int]().union(
-        *(_servers_of(question, servers) for question in questions.values())
-    )
-    asked = questions.get(progress.block_index)
-    # To find a bug, students experiment and move freely in time.
-    if asked is None or asked.about_bug:
-        return attrs.evolve(secrecy, unmarked_servers=unmarked)
-    # A decision is asked only when the review of the previous one has ended, so the run decides about it.
-    if not (shows_past or progress.block_index in progress.answers or progress.open_decision):
-        secrecy = secrecy.only_facts
-    position = progress.position
-    return attrs.evolve(
-        secrecy,
-        known_count=position.count,
-        known_us=int(position.time_us),
-        unmarked_servers=unmarked,
-    )
+    if questions:
+        secrecy = without_answers(secrecy, questions.values())
+    if is_reached:
+        return secrecy.known_until(progress.position.count, int(progress.position.time_us))
+    return secrecy
 
 
 def _needs_messages(progress: StepProgress, servers: int) -> bool:

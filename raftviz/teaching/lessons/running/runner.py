@@ -18,7 +18,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
 from raftviz.core.sim.staging import Permissions, Staging
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
@@ -125,7 +125,7 @@ class LessonRun:
             shows_past=self.passages.shows_past,
         )
         if (viewpoint := self._viewpoint) is not None:
-            return attrs.evolve(secrecy.only_facts, viewpoint=viewpoint)
+            return secrecy.with_viewpoint(viewpoint)
         return secrecy
 
     @property

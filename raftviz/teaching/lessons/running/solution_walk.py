@@ -14,7 +14,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.blocks import Block, Prose, ViewDirective

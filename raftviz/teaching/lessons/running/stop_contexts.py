@@ -44,4 +44,4 @@ def _is_latest(at: Cursor, moment: Moment) -> bool:
 
 
 def _is_shown_write(number: int, moment: Moment) -> bool:
-    return isinstance(moment.branch[number].event, Wrote) and "disks" in moment.secrecy.given
+    return isinstance(moment.branch[number].event, Wrote) and moment.secrecy.features("disks")

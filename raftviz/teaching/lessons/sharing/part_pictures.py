@@ -9,7 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.sentences import Text
 from raftviz.teaching.lessons.running.open_questions import continued_question
@@ -63,7 +63,7 @@ def part_pictures(run: LessonRun, part: StepPart) -> Iterator[PictureSide]:
     first = shared_events(start.cursor, result.branch)
     # If the student decides for the same server again, the other servers would give the answer away.
     if answer and (continued := continued_question(part.end.state.current)):
-        secrecy = attrs.evolve(part.end.moment.secrecy, viewpoint=continued.viewpoint_at(moment))
+        secrecy = part.end.moment.secrecy.with_viewpoint(continued.viewpoint_at(moment))
         is_same = is_same_moment(result, part.end.cursor) or secrecy.viewpoint is None
         seen = part.end.moment if is_same else attrs.evolve(moment, secrecy=secrecy)
         yield _picture(session, seen, stop_context_of(part.end.state.current, seen))
@@ -86,5 +86,5 @@ def _picture(
 ) -> PictureSide:
     point = point_at(moment, session.milestones, context, caption)
     violations = session.checker.violations_at(moment.branch, moment.count)
-    shown = () if moment.secrecy.shows_only_facts else violations
+    shown = () if moment.secrecy.hides_harm else violations
     return PictureSide(moment, shown, point.phrase, point.headline.is_violation, point.subject)

@@ -16,7 +16,8 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
+from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import UNSTAGED, Staging
 from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.sentences import paragraph
@@ -250,7 +251,7 @@ def shared_session(
         raise ShareError(
             f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter period"
         )
-    secrecy = Secrecy(details=sides[0].spoilers.secrecy.details)
+    secrecy = of_slide(sides[0].spoilers.secrecy.shown_details)
     is_whole = from_us is None and to_us is None
     return SharedRun(title, stretches, is_whole=is_whole, secrecy=secrecy, tells_news=True)
 

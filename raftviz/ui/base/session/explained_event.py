@@ -9,7 +9,7 @@ from raftviz.core.explain.point import StagePoint, argument_point, event_point, 
 from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.raft.sentences import Text
 from raftviz.ui.base.session.player import SessionPlayer
 
@@ -79,14 +79,14 @@ class ExplainedEventFollower(QObject):
 
     @property
     def _held_moment(self) -> Moment:
-        if self._reader.isActive() or self._player.session.spoilers.secrecy.viewpoint:
+        if self._reader.isActive() or self._player.session.spoilers.secrecy.hides_cluster:
             return self._player.session.moment
         return self._held_event.moment(self._player.session)
 
     def follow(self) -> None:
         """Choose the event for the displayed time."""
         session, was_reading = self._player.session, self._reader.isActive()
-        if self.caption == DECISION_CAPTION and not session.spoilers.secrecy.viewpoint:
+        if self.caption == DECISION_CAPTION and not session.spoilers.secrecy.hides_cluster:
             self.caption = ""
         asked = self._asked
         if asked and not argument_lasts(*asked, session.moment):

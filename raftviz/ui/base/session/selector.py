@@ -51,7 +51,7 @@ class SessionSelector(SessionPlayer):
         If ``picked`` is None, clear the selection. While a student decides for a server, nothing is selected,
         because the commands for an object would reveal its state.
         """
-        if self.session.spoilers.secrecy.viewpoint:
+        if self.session.spoilers.secrecy.hides_cluster:
             picked = None
         self._selected_on = self.session.branch
         if picked != self.selected:
@@ -61,7 +61,7 @@ class SessionSelector(SessionPlayer):
     def _drop_hidden_selection(self) -> None:
         """Clear the selection if the object is secret, does not exist yet, or is not on the current branch."""
         branch = self.session.branch
-        if self.selected is not None and self.session.spoilers.secrecy.viewpoint:
+        if self.selected is not None and self.session.spoilers.secrecy.hides_cluster:
             self.select(None)
         if not has_servers_of(self.selected, self.session.moment.servers):
             self.select(None)

@@ -292,7 +292,7 @@ class ClientsView(IndexedPage[Operations]):
         moment = super()._current_moment(session)
         if not (session.spoilers.of_lesson and session.is_at_rest):
             return moment
-        return attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, known_count=0, known_us=0))
+        return attrs.evolve(moment, secrecy=moment.secrecy.known_until())
 
     def _reset(self) -> None:
         self._is_new_history = True
@@ -306,7 +306,7 @@ class ClientsView(IndexedPage[Operations]):
 
     def _judge(self, operations: Operations, moment: Moment) -> None:
         verdict, _ = operations.verdict_at(moment.count)
-        is_told = operations.all and not moment.secrecy.shows_only_facts
+        is_told = operations.all and not moment.secrecy.hides_harm
         key = _MOMENTS_KEY if self.chart.moments else ""
         self.verdict.setText(verdict_words(operations, moment.count) + key if is_told else "")
         tone = "broken" if verdict is ResponseVerdict.BROKEN else "text"

@@ -30,7 +30,7 @@ def _switch(option: str, title: str, key: str, about: str) -> WindowCommand:
 
 @requires("A server waits for your decision.")
 def _may_see_settings(context: AppContext) -> bool:
-    return not context.session.session.spoilers.secrecy.viewpoint
+    return not context.session.session.spoilers.secrecy.hides_cluster
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

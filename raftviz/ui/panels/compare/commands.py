@@ -12,7 +12,7 @@ def _comparing(context: AppContext) -> bool:
 
 @requires("Make your decision first. A comparison would show more than the server knows.")
 def _can_compare(context: AppContext) -> bool:
-    return _comparing(context) or not context.session.session.spoilers.secrecy.viewpoint
+    return _comparing(context) or not context.session.session.spoilers.secrecy.hides_cluster
 
 
 COMMANDS: tuple[WindowCommand, ...] = (

@@ -125,7 +125,7 @@ def difference_groups(left: Moment, right: Moment) -> Groups:
         for group, field, *texts in _differences(a, b, left.naming):
             here, there = (shown_text(text, left) for text in texts)
             is_hidden = (field == RULES and left.history.hidden_variants) or (
-                group == TERMS and left.secrecy.hides_terms
+                group == TERMS and left.secrecy.precedes_terms
             )
             if here != there and not is_hidden:
                 alike = found[group]

@@ -211,7 +211,7 @@ class CompareView(QWidget):
         comparison, sides = beside.comparison, self._names(beside)
         left, right = (beside.cursor(kind).moment for kind in BOTH_SIDES)
         passed = beside.passed_differences
-        is_asking = left.secrecy.shows_only_facts or right.secrecy.shows_only_facts
+        is_asking = left.secrecy.hides_explanations or right.secrecy.hides_explanations
         groups = {} if is_asking else difference_groups(left, right)
         broken = [harmful(beside.cursor(kind).violations) for kind in BOTH_SIDES]
         violated = tuple(found[-1].property.title if found else "" for found in broken)
@@ -353,7 +353,7 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
     """
     if cursor.violations:
         return (harmful(cursor.violations) or cursor.violations)[-1]
-    if not cursor.is_recording or cursor.moment.secrecy.shows_only_facts:
+    if not cursor.is_recording or cursor.moment.secrecy.hides_explanations:
         return None
     return next(iter(cursor.checker.violations_at(cursor.branch, cursor.moment.known_count)), None)
 
@@ -361,7 +361,7 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
 def _version(beside: LinkedCursors) -> tuple[object, ...]:
     """Return a value that changes when the differences get new indexes or other texts."""
     comparison = beside.comparison
-    return comparison, comparison.taken_back, beside.session.moment.secrecy.hides_terms
+    return comparison, comparison.taken_back, beside.session.moment.secrecy.precedes_terms
 
 
 _DIFFERENCE = Qt.ItemDataRole.UserRole

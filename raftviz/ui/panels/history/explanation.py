@@ -140,7 +140,7 @@ class Explanation(IndexedView[CausalityIndex]):
         """Read the causes of events only while they are shown."""
         if self.walk.subject is None:
             self._show_progress("")
-        elif moment.secrecy.shows_only_facts:
+        elif moment.secrecy.hides_explanations:
             self._show_progress(ANSWER_FIRST)
         else:
             super()._read(moment)

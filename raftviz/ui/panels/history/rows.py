@@ -94,7 +94,7 @@ def mark_rows(session: Session) -> Iterator[Row]:
             has_clock = not history.network_at(branch, mark.count).is_whiteboard
             time = history.times.number(mark.time_us, 0) if has_clock else ""
             yield Row(Kind.BOOKMARK, f"⚑ {mark.name}", mark.count - 1, mark, time, mark.note)
-    if secrecy.hides_later_events or secrecy.shows_only_facts or branch not in history.branches:
+    if secrecy.hides_later_events or secrecy.hides_explanations or branch not in history.branches:
         return
     for other in history.visible:
         if other is not branch:
@@ -132,7 +132,7 @@ def history_rows(
     rows = sorted([*rows, *moves, *marks], key=lambda row: row.number)
     term = 0
     for at, row in enumerate(rows):
-        term = 0 if moment.secrecy.hides_terms else max(term, row.term)
+        term = 0 if moment.secrecy.precedes_terms else max(term, row.term)
         if row.term != term:
             rows[at] = attrs.evolve(row, term=term)
     return rows

@@ -120,7 +120,7 @@ class PlotsView(IndexedPage[Measures]):
         self.canvas.reset_time_range()
 
     def _show_moment(self, moment: Moment, measures: Measures) -> None:
-        self._hides_terms = hides_terms = moment.secrecy.hides_terms
+        self._hides_terms = hides_terms = moment.secrecy.precedes_terms
         self._show_choice()
         self._show_page(filled=bool(len(moment.branch)))
         if not len(moment.branch):

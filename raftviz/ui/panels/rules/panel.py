@@ -273,7 +273,7 @@ class RulesView(View):
         card, session = self.card, self._context.session.session
         secrecy, has_error = session.spoilers.secrecy, self.sheet.has_error
         # While a question is asked, the sentences of Raft could answer it, too.
-        is_asked = bool(self._hidden) and bool(secrecy.shows_only_facts or secrecy.viewpoint)
+        is_asked = bool(self._hidden) and secrecy.hides_explanations
         rule = None if is_asked else self.rule
         is_judged = bool(self.changes) and not (rule or self._hidden or has_error)
         verdict, general = (

@@ -28,7 +28,7 @@ class ActionRow(OfferRow):
         super()._show_buttons()
         controller, session = self._controller, self._controller.session
         host, secrecy = controller.selected_host, session.spoilers.secrecy
-        is_free = not (secrecy.hides_terms or secrecy.shows_only_facts)
+        is_free = not (secrecy.precedes_terms or secrecy.hides_explanations)
         if not (is_free and host and isinstance(controller.selected, PickedServer)):
             self._takeover.hide()
             self._machine.hide()
@@ -36,7 +36,7 @@ class ActionRow(OfferRow):
         self._takeover.setVisible(
             host.is_up and not (secrecy.hides_conclusions or session.obstacle(Decide))
         )
-        self._machine.setVisible(host.status is not CRASHED and "values" not in secrecy.withheld)
+        self._machine.setVisible(host.status is not CRASHED and secrecy.may_add("values"))
 
     def _tooltip(self, offer: Offer) -> str:
         """Add what the command of an offer does, and its key."""

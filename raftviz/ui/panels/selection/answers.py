@@ -25,7 +25,7 @@ from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
@@ -41,7 +41,7 @@ from raftviz.ui.panels.selection.answer_page import (
     verdicts,
 )
 from raftviz.ui.panels.selection.examples import AnswerExample, find_example
-from raftviz.ui.panels.selection.inspection import SelectionRow, may_answer
+from raftviz.ui.panels.selection.inspection import SelectionRow
 from raftviz.ui.panels.selection.position_editor import PositionEditor
 from raftviz.ui.panels.selection.tables import ValueTable
 from raftviz.ui.stage.widget import Stage
@@ -124,7 +124,7 @@ class Answers(QWidget):
             self._was_on_whiteboard = session.is_on_whiteboard
         # In a lesson, the answers could solve a task, so they wait until the student asks.
         is_welcome = session.spoilers.of_lesson is None or self.marking.isChecked()
-        may_tell = not is_example and is_welcome and may_answer(moment)
+        may_tell = not is_example and is_welcome and moment.secrecy.shows_analysis
         is_asked = may_tell and (session.is_on_whiteboard or self.marking.isChecked())
         has_fate = may_tell and not (moment.history.is_bug_hunt or session.is_recording)
         entry = picked if isinstance(picked, PickedEntry) and has_fate else None
@@ -257,9 +257,7 @@ class Answers(QWidget):
         session = self._controller.session
         session.finish_move()
         self._example, known = find_example(session, answers, kind, number), session.moment.secrecy
-        self.player.load(
-            self._example.story(Secrecy(details=known.details, withheld=known.withheld))
-        )
+        self.player.load(self._example.story(of_story(known)))
         self.player.play()
         # In a lesson, the panel closes when the selection ends, but it has the way back.
         self._context.show_panel(PanelId.SELECTION)

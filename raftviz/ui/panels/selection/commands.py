@@ -8,7 +8,6 @@ from raftviz.core.session.selection import PickedMachine
 from raftviz.core.sim.actions.types import Deliver, Whiteboard
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
-from raftviz.ui.panels.selection.inspection import may_answer
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.panels.selection.pending import action_to_run, first_events
 
@@ -44,7 +43,7 @@ def _switch(context: AppContext) -> None:
 def _ask(context: AppContext) -> "Answers":
     """Show the answers about the logs, and return their widget."""
     context.session.select(None)
-    if not may_answer(context.session.session.moment):
+    if not context.session.session.moment.secrecy.shows_analysis:
         context.session.show_status(HIDDEN_ANSWERS)
     return open_selection(context).ask()
 

@@ -10,7 +10,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, free_name
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.types import Action, Whiteboard
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.world import World
 from raftviz.tools.consequences.scene_text import OPENINGS
 from raftviz.ui.stories.session import ContinuationSession, side_checker

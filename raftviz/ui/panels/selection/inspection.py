@@ -99,16 +99,17 @@ def field_row(part: Host | Client, field: PartField, text: Text, title: str = ""
 
 def shown_inspection(inspection: Inspection, moment: Moment) -> Inspection:
     """Omit what a lesson hides: the details that it names, commits while it asks a question, and terms."""
-    if hidden := {name for detail in moment.secrecy.withheld for name in _FIELDS.get(detail, ())}:
+    withheld = (names for detail, names in _FIELDS.items() if not moment.secrecy.may_add(detail))
+    if hidden := {name for names in withheld for name in names}:
         inspection = attrs.evolve(
             inspection,
             rows=tuple(row for row in inspection.rows if row.name not in hidden),
             followers=() if "next_index" in hidden else inspection.followers,
         )
-    if moment.secrecy.shows_only_facts and "commits" not in moment.secrecy.details:
+    if not moment.secrecy.shows_commit_effects:
         facts = tuple(row for row in inspection.rows if not row.tells_commits)
         inspection = attrs.evolve(inspection, rows=facts)
-    if not moment.secrecy.hides_terms:
+    if not moment.secrecy.precedes_terms:
         return inspection
     plain = partial(shown_text, moment=moment)
     rows = (
@@ -122,13 +123,6 @@ def shown_inspection(inspection: Inspection, moment: Moment) -> Inspection:
         rows=tuple(row for row in rows if row.text),
         last=plain(inspection.last),
     )
-
-
-def may_answer(moment: Moment) -> bool:
-    """Return whether the answers about the logs neither answer a question nor show what a lesson hides."""
-    secrecy = moment.secrecy
-    reveals_details = secrecy.hides_terms or bool(secrecy.withheld & {"terms", "roles", "commits"})
-    return not (secrecy.hides_conclusions or secrecy.viewpoint or reveals_details)
 
 
 def event_text(moment: Moment, number: int | None, label: str = "Last {}") -> Text:

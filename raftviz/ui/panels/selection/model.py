@@ -378,7 +378,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     last = moment.branch.last_change(server_id, moment.count)
     initial = moment.history.settings.configuration
     settings = (SelectionRow(*row, name="setting") for row in setting_rows(moment, server_id))
-    role = role_in_cluster(host.server, initial) if "roles" in moment.secrecy.details else "running"
+    role = role_in_cluster(host.server, initial) if moment.secrecy.shows("roles") else "running"
     return Inspection(
         moment.naming.name(server_id),
         _server_subtitle(host, role),
@@ -435,7 +435,7 @@ def _card_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
 def _vote_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     """Yield the state of each vote that a candidate has requested. A click explains the vote."""
     asked = votes_for(host.server, moment.history.settings.cluster)
-    if not asked or "votes" in host.unknown or "votes" not in moment.secrecy.details:
+    if not asked or "votes" in host.unknown or not moment.secrecy.shows("votes"):
         return
     votes = Votes.of(moment.state)
     for vote in asked:

@@ -25,7 +25,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.selection.action_row import ActionRow
-from raftviz.ui.panels.selection.inspection import Inspection, may_answer, shown_inspection
+from raftviz.ui.panels.selection.inspection import Inspection, shown_inspection
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.selection.read_methods import ReadMethods
 from raftviz.ui.panels.selection.tables import FollowerTable, ValueTable
@@ -186,7 +186,7 @@ class SelectionPage(PageArea):
         self, inspection: Inspection, moment: Moment, *, has_position: bool
     ) -> None:
         """Show an object. ``has_position`` tells whether the page shows the position as text."""
-        can_ask = inspection.is_cluster and not has_position and may_answer(moment)
+        can_ask = inspection.is_cluster and not has_position and moment.secrecy.shows_analysis
         if (inspection, has_position, can_ask) == self._shown:
             return
         if self._shown is None or inspection.title != self._shown[0].title:

@@ -55,7 +55,7 @@ class ReadMethods(QWidget):
         if (
             not isinstance(picked, PickedMachine)
             or picked.server not in moment.state.hosts
-            or moment.secrecy.hides_terms
+            or moment.secrecy.precedes_terms
             or session.obstacle(SetOption)
             or not has_reads(moment)
         ):

@@ -132,7 +132,7 @@ class CuriousStudent(WindowStudent):
 
 
 def _last_running(moment: Moment) -> int:
-    if "other_servers" not in moment.secrecy.details:
+    if not moment.secrecy.shows("other_servers"):
         return 1
     return max((host.id for host in moment.state.hosts.values() if host.is_up), default=1)
 

@@ -12,7 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.files.scenario_files import read_scenario
 from raftviz.resources import asset_path
 from raftviz.tools.experiments.studies import Positions, typical_study

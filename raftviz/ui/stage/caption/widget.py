@@ -221,7 +221,9 @@ class Caption(QFrame):
         """Show the sentence of a point. If it tells an event, offer the reasons of this event."""
         told, moment = point.headline, point.explained
         self._has_caption = moment is None
-        self._has_reason = bool(told.sentence) and not (moment and moment.secrecy.shows_only_facts)
+        self._has_reason = bool(told.sentence) and not (
+            moment and moment.secrecy.hides_explanations
+        )
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
         self._decision = _decision_at(moment) if moment else None
@@ -363,7 +365,7 @@ def _age_text(old_us: int) -> str:
 
 def _decision_at(moment: Moment) -> Decision | None:
     # Most decisions compare terms.
-    if not moment.count or not moment.secrecy.shows_terms or moment.secrecy.viewpoint:
+    if not moment.count or not moment.secrecy.shows_terms or moment.secrecy.hides_cluster:
         return None
     if moment.network.is_whiteboard:
         if rests(moment):

@@ -8,7 +8,7 @@ from raftviz.core.explain.member_changes import MemberChanges, change_at
 from raftviz.core.explain.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedCommit
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.core.sim.viewpoint import LAST, PREVIOUS
+from raftviz.core.sim.secrecy.viewpoint import LAST, PREVIOUS
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Text, as_phrase, say

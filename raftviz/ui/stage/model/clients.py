@@ -155,8 +155,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         return state(command, naming.name(operation.asked), is_rejected=is_rejected(moment, client))
     response = last_response(moment, client.id)
     holder = ticket_holder(*response) if response else ""
-    if secrecy.shows_only_facts and "commits" not in secrecy.details and not secrecy.hides_terms:
-        # A receipt would tell what is committed. Before terms are introduced, it is only a fact.
+    if not secrecy.shows_receipts:
         return state(is_idle=bool(holder))
     if response:
         is_torn = bool(holder and harm.lost) and is_last_ticket_torn(moment, client.id, harm.lost)

@@ -4,7 +4,7 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.members import members_known_to
-from raftviz.core.sim.viewpoint import asked_flight
+from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.state_machine import Replica

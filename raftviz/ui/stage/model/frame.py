@@ -30,7 +30,7 @@ def still_frame(
     moment: Moment, violations: Iterable[Violation] = (), subject: SentenceSubject = NO_SUBJECT
 ) -> StageFrame:
     """Return the frame for a picture of a moment, in which all motions have ended."""
-    if moment.secrecy.shows_only_facts:
+    if moment.secrecy.hides_marks:
         subject = replace(subject_of(moment), messages=subject.messages)
     return StageFrame(
         stage_state(moment, tuple(violations)), moment.time_us, subject.shown_at(moment)

@@ -12,7 +12,6 @@ from typing import Literal
 
 import msgspec
 
-from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.ui.stage.model.clients import ClientState
@@ -51,7 +50,7 @@ class KeptDetails(msgspec.Struct, frozen=True):
     def has(self, detail: DetailId) -> bool:
         """Return whether an author refers to a detail, or the level of detail keeps it."""
         secrecy, kind = self.moment.secrecy, detail[0]
-        if kind not in _ONLY_FOR_AUTHORS and secrecy.details >= LEVELS[-1]:
+        if kind not in _ONLY_FOR_AUTHORS and secrecy.shows_everything:
             return True
         if not secrecy.mentions:
             return False

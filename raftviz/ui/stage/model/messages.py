@@ -69,7 +69,7 @@ def has_tag(state: StageState, flight: Flight, receiver: Host | None) -> bool:
     term = getattr(flight.message, "term", 0)
     if not term or receiver is None or "term" in flight.unknown:
         return False
-    return bool(state.moment.secrecy.viewpoint) or term < shown_term(receiver)
+    return state.moment.secrecy.hides_cluster or term < shown_term(receiver)
 
 
 def message_state(

@@ -7,7 +7,6 @@ from typing import Literal, NamedTuple
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
-from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.theme import Stripes
@@ -88,7 +87,7 @@ def ring_occupants(state: StageState) -> RingOccupants:
 def _row(state: StageState) -> ClientRow:
     """Return the row of clients. A client that is shown again without acting takes a gap, or a further place."""
     moment, every = state.moment, tuple([client.id for client in state.clients])
-    can_leave = moment.naming.clients and not moment.secrecy.details >= LEVELS[-1]
+    can_leave = moment.naming.clients and not moment.secrecy.shows_everything
     if len(every) <= FEW_CLIENTS or not can_leave:
         return every
     present = [client.id for client in state.clients if not client.has_left]

@@ -53,7 +53,7 @@ def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> Ring
 
 def _are_bystanders(states: Sequence[StageState], sentences: Sequence[str]) -> bool:
     """Return whether the clients are passengers who got their tickets earlier, and whom no sentence mentions."""
-    rows = {state.clients for state in states if not state.moment.secrecy.viewpoint}
+    rows = {state.clients for state in states if not state.moment.secrecy.hides_cluster}
     if len(rows) != 1 or not all(sentences) or any(map(has_busy_client, states)):
         return False
     clients, text = rows.pop(), " ".join(sentences).casefold()

@@ -32,8 +32,7 @@ from raftviz.core.sim.links.partition import Groups, groups_of, partition_sides
 from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.moment_counts import has_own_rule, known_variants
 from raftviz.core.sim.quorum_counts import Counted
-from raftviz.core.sim.secrecy import Secrecy
-from raftviz.core.sim.viewpoint import as_seen
+from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_states
@@ -154,14 +153,14 @@ class StageState:
 def quieted(state: StageState) -> StageState:
     """Return the state for a lesson, whose column tells events, harm and bugs. The badge only counts the bugs."""
     secrecy, badge = state.moment.secrecy, state.setting.bug_words
-    if badge and not ("bugs" in secrecy.given or state.kept.has(("bugs",))):
+    if badge and not (secrecy.features("bugs") or state.kept.has(("bugs",))):
         badge = badge[-1:]
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=badge, is_quiet=True))
 
 
 def without_bug_badge(state: StageState) -> StageState:
     """Return a state that does not say that bugs are enabled, unless an author asks for the badge."""
-    if not state.setting.bug_words or "bugs" in state.moment.secrecy.given:
+    if not state.setting.bug_words or state.moment.secrecy.features("bugs"):
         return state
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
 
@@ -217,16 +216,16 @@ def stage_state(
     If a student decides for a server, the state and its moment contain only what this server knows.
     The state ``before`` the last event only saves work.
     """
-    if moment.secrecy.viewpoint:
+    if moment.secrecy.hides_cluster:
         moment, preview = as_seen(moment), None
     whole = moment.state
     history, secrecy = moment.history, moment.secrecy
-    harm = NO_HARM if secrecy.shows_only_facts else harm_at(moment, violations)
+    harm = NO_HARM if secrecy.hides_harm else harm_at(moment, violations)
     # Before terms are introduced, tickets are facts, so a question keeps them as they were.
-    keeps_tickets = secrecy.hides_terms and history.settings.options.machine == "seats"
-    if keeps_tickets or (whole.network.is_whiteboard and not secrecy.shows_only_facts):
+    keeps_tickets = secrecy.precedes_terms and history.settings.options.machine == "seats"
+    if keeps_tickets or (whole.network.is_whiteboard and not secrecy.hides_harm):
         harm = _with_rivals(harm, moment)
-    cluster = _shown_part(whole, secrecy.details)
+    cluster = _shown_part(whole, secrecy.shown_details)
     network, hosts = preview or cluster.network, cluster.hosts
     if before and _keeps_setting(before, moment, network, harm):
         setting = before.setting
@@ -278,7 +277,7 @@ def _shown_part(state: State, details: Details) -> State:
 def _keeps_setting(before: StageState, moment: Moment, network: Network, harm: Harm) -> bool:
     """Return whether a moment directly follows a state, and all inputs of ``_setting`` are the same."""
     earlier, last = before.moment, moment.last
-    if not last or moment.secrecy.viewpoint:
+    if not last or moment.secrecy.hides_cluster:
         return False
     if (earlier.branch, earlier.count + 1) != (moment.branch, moment.count):
         return False
@@ -303,7 +302,7 @@ def _setting(
         else cluster.options
         for server in servers
     }
-    around = Surroundings(_details(moment.secrecy), cluster, options, badges_at(moment), harm)
+    around = Surroundings(moment.secrecy.shown_details, cluster, options, badges_at(moment), harm)
     groups = groups_of(servers, network)
     ring_groups, order, regrouping = ring_at(moment, servers)
     if network is not moment.network:
@@ -321,13 +320,9 @@ def _setting(
     )
 
 
-def _details(secrecy: Secrecy) -> Details:
-    return secrecy.details - {"terms"} if secrecy.hides_terms else secrecy.details
-
-
 def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[ServerState, ...]:
     servers = [server_state(moment, host, around) for host in cluster.hosts.values()]
-    if moment.secrecy.viewpoint:
+    if moment.secrecy.hides_cluster:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)
 
@@ -385,7 +380,7 @@ def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Side
         known_variants(moment),
         limits_protection=moment.history.settings.limits_protection,
     )
-    is_hidden = moment.secrecy.hides_conclusions or "commits" not in setting.around.details
+    is_hidden = not moment.secrecy.shows_commit_hints
     is_hidden |= has_own_rule(moment, Counted.VOTES) or has_own_rule(moment, Counted.COPIES)
     return side_states(
         moment, cluster, setting.network, setting.groups, sides, hides_conclusions=is_hidden

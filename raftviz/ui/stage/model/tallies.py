@@ -11,11 +11,12 @@ from typing import NamedTuple
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.decisions.decision import COMMIT
+from raftviz.core.sim.details import Detail
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import counts_at, event_counts
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, known_responses
-from raftviz.core.sim.viewpoint import has_confirmed
+from raftviz.core.sim.secrecy.viewpoint import has_confirmed
 from raftviz.raft.extensions.reasons import ANSWER_READS, COUNT_PRE_VOTE
 from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION
 from raftviz.raft.server import Follower, Leader
@@ -26,7 +27,7 @@ MOST_NAMED = 7
 
 LABELS = {Counted.VOTES: "votes", Counted.PRE_VOTES: "pre-votes", Counted.READ: "still leader?"}
 
-_DETAILS = {
+_DETAILS: dict[Counted, Detail] = {
     Counted.VOTES: "votes",
     Counted.PRE_VOTES: "votes",
     Counted.COPIES: "commits",
@@ -75,7 +76,7 @@ def label_of(count: QuorumCount) -> str:
 def tallies_at(moment: Moment, hosts: Iterable[Host]) -> Iterator[Tally]:
     """Yield at most one tally for each server."""
     viewpoint = moment.secrecy.viewpoint
-    if "other_servers" not in moment.secrecy.details:
+    if not moment.secrecy.shows("other_servers"):
         return
     # A removed leader becomes a follower in the event in which it commits.
     actor = moment.branch[moment.count - 1].part if moment.count else 0
@@ -93,7 +94,7 @@ def _has_tally(moment: Moment, host: Host, count: QuorumCount) -> bool:
     if secrecy.viewpoint and secrecy.viewpoint.decision == COMMIT and count.what is Counted.READ:
         return False
     needs_others = count.voters != (host.id,) and any(group.needed for group in count.groups)
-    return count.is_plain and needs_others and _DETAILS[count.what] in secrecy.details
+    return count.is_plain and needs_others and secrecy.shows(_DETAILS[count.what])
 
 
 def _awaited(moment: Moment, host: Host) -> QuorumCount | None:
@@ -120,7 +121,7 @@ def _just_reached(
     The next event can follow within a frame, so the full tally stays a little, unless another one needs its
     place. A winner waits for its first entry at once, so its votes give way only to a follower's response.
     """
-    if moment.secrecy.shows_only_facts:
+    if moment.secrecy.hides_explanations:
         return None
     branch, last = moment.branch, moment.count - 1
     is_unanswered = awaited is None or awaited.agreed in ((), (host.id,))
@@ -150,7 +151,7 @@ def _first_recent(moment: Moment) -> int:
 def _is_verdict(moment: Moment, server: int) -> bool:
     """Return whether a server has just handled the message about which a student has decided for it."""
     staging, last = moment.staging, moment.count - 1
-    if server != staging.own_server or moment.secrecy.shows_only_facts:
+    if server != staging.own_server or moment.secrecy.hides_explanations:
         return False
     if not 0 < staging.decided_count <= last or moment.branch[last].part != server:
         return False

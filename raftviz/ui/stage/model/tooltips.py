@@ -40,7 +40,7 @@ HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
 
 def item_lines(state: StageState, time_us: float, picked: selection.Picked) -> str:
     """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
-    if state.moment.secrecy.viewpoint:
+    if state.moment.secrecy.hides_cluster:
         return str(_seen_lines(state.moment, picked))
     return visible_text(_all_lines(state, time_us, picked), state)
 
@@ -162,7 +162,7 @@ def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
     if known_commit(state, host) is not None:
         yield f"commitIndex {server.commit_index}"
     has_votes = not state.details.isdisjoint(("votes", "voted_for"))
-    if "voted_for" in state.moment.secrecy.withheld:
+    if not state.moment.secrecy.may_add("voted_for"):
         has_votes = bool(shown_vote(state, host))
     if has_votes and "voted_for" not in unknown:
         voted = "voted for {candidate}" if server.voted_for else "has not voted"
@@ -233,11 +233,9 @@ def _message_lines(flight: Flight, moment: Moment) -> Iterator[Text]:
 
 def _is_hidden(field: str, moment: Moment) -> bool:
     """Return whether a field of a message would tell a role or a commit that an author hides."""
-    details, withheld = moment.secrecy.details, moment.secrecy.withheld
-    if field.startswith(("leader", "candidate")) and "roles" not in details:
+    if field.startswith(("leader", "candidate")) and not moment.secrecy.shows("roles"):
         return True
-    hides_commit = "commit_index" not in details and bool(withheld & {"commits", "commit_index"})
-    return field == "leader_commit" and hides_commit
+    return field == "leader_commit" and not moment.secrecy.shows_sent_commits
 
 
 def _value(field: str, value: object, naming: Naming) -> str:

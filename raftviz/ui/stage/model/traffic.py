@@ -57,7 +57,7 @@ class TrafficTracker:
     def traffic(self, state: StageState, *, has_words: bool) -> MovingTraffic | RestingTraffic:
         """Return the messages of a state. On the whiteboard and in a decision, no message is moving."""
         moment, cluster, finder = state.moment, state.cluster, self._finder
-        if cluster.network.is_whiteboard or moment.secrecy.viewpoint:
+        if cluster.network.is_whiteboard or moment.secrecy.hides_cluster:
             self._finder, self._basis = None, ()
             return _resting_traffic(state, has_words=has_words)
         if (run := _run_of(state)) != self._run or finder is None:

@@ -68,11 +68,7 @@ class TermSpan:
 
     def wordings(self, moment: Moment) -> tuple[str, ...]:
         """Return who leads the term, longest wording first, unless ``moment`` hides this."""
-        if (
-            not self.term
-            or moment.secrecy.shows_only_facts
-            or "roles" not in moment.secrecy.details
-        ):
+        if not self.term or moment.secrecy.hides_marks or not moment.secrecy.shows("roles"):
             return ()
         if self.leaders:
             names = moment.naming.names(self.leaders)

@@ -177,7 +177,7 @@ class TimeSlider(QWidget):
     def parts(self) -> list[tuple[float, float, int, tuple[str, ...]]]:
         """Return the left end, the right end, the term and the wordings of each part of the track."""
         secrecy, spans, head = self._moment.secrecy, self._spans, self.x_of(self._head)
-        if secrecy.viewpoint or not secrecy.shows_terms or not spans:
+        if secrecy.hides_cluster or not secrecy.shows_terms or not spans:
             return [(self.x_of(self._begin), head, 0, ())]
         parts, left = [], self.x_of(self._begin)
         while left < head:
@@ -199,7 +199,7 @@ class TimeSlider(QWidget):
         marks: list[tuple[float, Milestone]] = []
         first = self._move_ends[0] if self._move_ends else 0
         last = self._move_ends[-1] if self._move_ends else self._read
-        for milestone in () if moment.secrecy.viewpoint else self._milestones:
+        for milestone in () if moment.secrecy.hides_cluster else self._milestones:
             if not (first <= milestone.number < last and is_told(milestone, moment)):
                 continue
             x = self._x_after(milestone.number + 1)
@@ -214,7 +214,7 @@ class TimeSlider(QWidget):
         """Return the names of the bookmarks that have room. A name ends at its position, or else covers it."""
         moment, ends, scale = self._moment, self._move_ends, word_scale()
         bookmarks = self._controller.session.known_bookmarks
-        if not (bookmarks and self.shows_bookmarks) or moment.secrecy.shows_only_facts:
+        if not (bookmarks and self.shows_bookmarks) or moment.secrecy.hides_marks:
             return []
         metrics, height, padding = QFontMetricsF(self._font), _TRACK * scale, 8 * scale
         labels, free = [], 0.0

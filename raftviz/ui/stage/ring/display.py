@@ -117,7 +117,7 @@ class RingDisplay(QWidget):
     @property
     def only_answers(self) -> bool:
         """Whether a question is open on the diagram, so that the user can neither select nor drag."""
-        is_deciding = self._moment is not None and self._moment.secrecy.viewpoint is not None
+        is_deciding = self._moment is not None and self._moment.secrecy.hides_cluster
         return is_deciding or self.answers.question is not None
 
     def _mark(self, **changes: object) -> None:

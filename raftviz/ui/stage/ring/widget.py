@@ -82,7 +82,7 @@ class ClusterCanvas(RingDisplay):
         details_of = partial(item_details, frame.state, self._time_us)
         for sign, words in described_signs(picture, details_of):
             picked = sign.picked
-            offers = [] if moment.secrecy.viewpoint else possible(offers_for(moment, picked))
+            offers = [] if moment.secrecy.hides_cluster else possible(offers_for(moment, picked))
             runs = {offer.label: partial(self._run, picked, offer) for offer in offers}
             pick, is_selected = partial(self._pick, picked), picked == picture.selected
             thing = Thing(picked, words, sign.box, pick, runs, selected=is_selected)

@@ -172,7 +172,7 @@ class TimelineRenderer:
         painter.save()
         self._enter_chart(painter)
         painter.drawPixmap(0, 0, self._chart.pixmap)
-        if "timers" in moment.secrecy.details:
+        if moment.secrecy.shows("timers"):
             marker_painter.paint_timers(painter, picture, style)
         marker_painter.paint_end_note(painter, picture, self.words, style)
         if rows := {*self._rows_of(message), *([hovered] if isinstance(hovered, int) else [])}:
@@ -344,4 +344,4 @@ class TimelineRenderer:
 
 def _told(tip: Text, moment: Moment) -> Text:
     """Return a tooltip. While a question is asked, omit the reasons, which follow its first line."""
-    return joined("\n", [tip]).items[0] if moment.secrecy.shows_only_facts else tip
+    return joined("\n", [tip]).items[0] if moment.secrecy.hides_explanations else tip

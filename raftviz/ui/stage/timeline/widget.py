@@ -134,9 +134,7 @@ class TimelineView(TimeChart):
             self._is_opening = False
             self._open(self._index, moment)
         # The name of a bookmark often says how the run ends.
-        marked = (
-            self._marked if self.shows_bookmarks and not moment.secrecy.shows_only_facts else ()
-        )
+        marked = self._marked if self.shows_bookmarks and not moment.secrecy.hides_marks else ()
         if (key := (moment.branch, tuple(marked))) != self._flagged_for:
             self._flagged_for = key
             self._flagged = tuple(mark for mark in marked if mark.is_on(moment.branch))

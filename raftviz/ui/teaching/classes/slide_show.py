@@ -210,7 +210,7 @@ class SlideShow(QObject):
         if self.shown is None or self._session.session.history.continues_recording:
             return ()
         # At a decision, panels are covered. Two endings need the whole screen.
-        is_deciding = self.shown.session.spoilers.secrecy.viewpoint is not None
+        is_deciding = self.shown.session.spoilers.secrecy.hides_cluster
         return () if is_deciding or self.wrong_answer.player.endings else self.shown.panels
 
     def _follow_panels(self) -> None:

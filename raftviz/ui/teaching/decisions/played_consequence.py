@@ -11,7 +11,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import capitalized
@@ -74,13 +75,7 @@ def of_decision(
 
 def of_belief(home: Session, variant: str, details: Details | None = None) -> SideStory:
     """Prepare the story of a bug, by default with the details that the session ``home`` shows."""
-    known = home.spoilers.secrecy
-    shown = known.details if details is None else details
-    secrecy = Secrecy(
-        hides_terms=known.hides_terms,
-        details=shown,
-    )
-    return of_changed_rule(variant, secrecy)
+    return of_changed_rule(variant, of_story(home.spoilers.secrecy, details))
 
 
 def of_changed_rule(

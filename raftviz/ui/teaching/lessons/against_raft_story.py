@@ -13,7 +13,7 @@ from raftviz.core.reference.rulebook import Rule
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.variants import variant_named
 from raftviz.system.plurals import counted
@@ -40,7 +40,7 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     """Prepare Raft's run of the moves that have won in the session ``home``, which does not change."""
     repetition = repeat_with_raft(win.end, win.prepared)
     moves, turning_move = repetition.moves, repetition.turning_move
-    secrecy = Secrecy(details=home.spoilers.secrecy.details).with_results
+    secrecy = of_story(home.spoilers.secrecy).with_results
     stops = [_cursor(moves[0].before.raft), *(_cursor(move.after.raft) for move in moves)]
     raft = ContinuationSession(repetition.checker, stops, [move.text for move in moves], secrecy)
     raft.title = home.title

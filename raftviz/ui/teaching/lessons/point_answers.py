@@ -42,7 +42,7 @@ def are_all_drawn(objects: Iterable[Picked], question: Question, moment: Moment)
     """Return whether the stage shows these objects. The open question or its step can hide other servers."""
     seen = question.viewpoint_at(moment)
     if seen is None:
-        return "other_servers" not in moment.secrecy.withheld or {*map(server_of, objects)} == {1}
+        return moment.secrecy.may_add("other_servers") or {*map(server_of, objects)} == {1}
     return all(
         isinstance(picked, PickedServer)
         or server_of(picked) == seen.server

@@ -98,7 +98,7 @@ class AnimationExport:
         """The finished part of the export, from 0 to 1."""
         # Use a separate session, because the export would otherwise change the displayed time.
         self._session = Session(session.history, session.checker)
-        self._session.spoilers.level = session.spoilers.secrecy.details
+        self._session.spoilers.level = session.spoilers.secrecy.shown_details
         self._session.spoilers.viewpoint = session.spoilers.secrecy.viewpoint
         self._branch = session.branch
         self._times = times

@@ -13,7 +13,7 @@ from raftviz.core.session.int_columns import Ints
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.base.theme.chart_style import Style
@@ -80,7 +80,7 @@ def still_timeline(
     index.extend(moment.count - index.read)
     end = Cursor(branch, moment.count, moment.time_us)
     stretch = Stretch(cursor, Cursor(branch, 0, branch.begins_us), end)
-    asked = [moment.count] if moment.secrecy.shows_only_facts else []
+    asked = [moment.count] if moment.secrecy.hides_explanations else []
     timeline = _timeline(symbols, stretch, index, (), width, asked, moment.secrecy)
     lanes, frame, words, _ = timeline["symbols"]
     return [lanes, frame] if asked else [lanes, frame, words]
@@ -140,7 +140,7 @@ def _timeline(
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
         paint_chart(painter, picture, style)
-        if "timers" in secrecy.details and not asked:  # a bar would reveal that a timer expires
+        if secrecy.shows("timers") and not asked:  # a bar would reveal that a timer expires
             marker_painter.paint_timers(painter, picture, style)
         marker_painter.paint_signs(painter, picture, style, violations)
         marker_painter.paint_terms(painter, pills, style, NoCache())

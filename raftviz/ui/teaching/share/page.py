@@ -33,7 +33,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Detail
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import UP
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import known_variant
@@ -236,7 +236,7 @@ class PageExport:
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)
             yield
-        hidden = (_OF_DETAILS[detail] for detail in _OF_DETAILS.keys() - run.secrecy.details)
+        hidden = (_OF_DETAILS[detail] for detail in _OF_DETAILS.keys() - run.secrecy.shown_details)
         self._kinds[-1] |= stage.kinds.difference(*hidden)
         for line in sentences.chronicle(run.secrecy):
             place = _place(stretch, stretch.moment(line.number + 1))
@@ -360,7 +360,7 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
             for reason in page.reasons[:2]
         ]
         title = str(page.title)
-        if secrecy.hides_terms:
+        if secrecy.precedes_terms:
             secret = stretch.moment(moment.count, secrecy)
             title = f"{secrecy.property_name(violation.property.title)} is violated"
             reasons, causes = [shown_text(violation.account, secret)], []

@@ -14,8 +14,8 @@ from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.core.sim.units import NEVER
-from raftviz.core.sim.viewpoint import as_seen
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale
@@ -56,7 +56,7 @@ class PagePanels:
         }
         # A student who decides for a server sees only what this server knows.
         shown = [
-            id_ for id_ in self._ids if id_ == PanelId.SELECTION or not moment.secrecy.viewpoint
+            id_ for id_ in self._ids if id_ == PanelId.SELECTION or not moment.secrecy.hides_cluster
         ]
         return tuple(("div.panel", contents[id_]()) for id_ in shown)
 
@@ -118,7 +118,7 @@ def _selection(moment: Moment) -> Tree:
     """Return the values of each message and server, because a page has no selection."""
     seen = as_seen(moment)
     objects: list[Picked] = [*map(PickedMessage, seen.state.flights)]
-    if not moment.secrecy.viewpoint:
+    if not moment.secrecy.hides_cluster:
         objects += map(PickedServer, seen.state.hosts)
     lines = (_inspected(seen, picked) for picked in objects)
     return "details", ("summary", PANEL_TITLES[PanelId.SELECTION][0]), *lines

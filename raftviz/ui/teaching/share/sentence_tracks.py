@@ -22,7 +22,7 @@ from raftviz.core.session.news import is_news, matters, newest_news, told_news
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.raft.sentences import Text, paragraph
@@ -108,7 +108,7 @@ class SentenceTracks:
         """
         last = moment.last
         if moment.secrecy.hides_conclusions:
-            self._secret[moment.secrecy.shows_only_facts] = moment
+            self._secret[moment.secrecy.hides_explanations] = moment
         if not count and self._tells_news and not moment.network.is_whiteboard:
             told, texts = self._about(
                 newest_news(moment, self._milestones), violated, has_steps=True
@@ -168,8 +168,8 @@ class SentenceTracks:
         self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool
     ) -> tuple[Headline, _Texts]:
         secrecy, number = moment.secrecy, self._texts.number
-        last = None if secrecy.shows_only_facts else moment.last
-        if secrecy.shows_only_facts and rests(moment):
+        last = None if secrecy.hides_explanations else moment.last
+        if secrecy.hides_explanations and rests(moment):
             told = point_at(moment, self._milestones).headline
         elif last is None or has_steps or violated:
             told = moment_headline(moment, violated)
@@ -201,7 +201,7 @@ class SentenceTracks:
             lines = [*self._lines(secret), *(line for line in lines if line.number >= secret.count)]
         for line in lines:
             if line.is_heading:
-                heading = None if secrecy.hides_terms else line
+                heading = None if secrecy.precedes_terms else line
             elif line.number >= stretch.start.count and not line.is_violation:
                 moment = stretch.moment(line.number + 1, secrecy)
                 phrase = shown_headline(Headline(line.phrase, ""), moment).phrase

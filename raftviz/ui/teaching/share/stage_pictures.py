@@ -143,7 +143,7 @@ def _layout(
 
     While a question is asked, the logs take the whole width before they fold an entry.
     """
-    is_asked = frame.state.moment.secrecy.shows_only_facts
+    is_asked = frame.state.moment.secrecy.hides_explanations
     reach = max((entry.index for entry in entries), default=0)
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
     tried = []

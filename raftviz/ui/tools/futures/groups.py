@@ -211,7 +211,7 @@ def _leader_rows(
     without = [summary.leaders[None] for summary in summaries]
     if any(group.share.count for group in without):
         yield _GroupRow(SectionKind.LEADERS, NO_NEW_LEADER, "no new leader", without)
-    if moment.secrecy.hides_terms:
+    if moment.secrecy.precedes_terms:
         return
     for terms in sorted({min(terms, _TERMS) for summary in summaries for terms in summary.terms}):
         title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"

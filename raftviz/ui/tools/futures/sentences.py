@@ -120,7 +120,7 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
     for checked in () if hides_violations(moment) else PROPERTIES:
         found = [summary.violations.get(checked.name) for summary in summaries]
         if any(found) and not only_differs(checked, summaries, moment):
-            title = "a guarantee" if moment.secrecy.hides_terms else checked.title
+            title = "a guarantee" if moment.secrecy.precedes_terms else checked.title
             pairs = zip(found, summaries, strict=True)
             yield (
                 f"violate {title}",

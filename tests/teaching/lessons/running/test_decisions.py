@@ -224,4 +224,4 @@ def test_the_review_of_a_decision_has_its_reasons_although_another_decision_foll
     run = answered(RAFTS[0])
     assert run.reveals.rewind(run.current.answers[min(run.current.answers)])
     assert run.current.open_decision is not None
-    assert not run.secrecy.shows_only_facts
+    assert not run.secrecy.hides_explanations

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
 from tests.teaching.lessons.running.sample_tasks import WHO

@@ -56,8 +56,8 @@ def test_a_part_is_simulated_only_when_it_is_needed() -> None:
 
 def test_only_facts_are_visible_where_a_question_is_asked() -> None:
     asking, last = walk(run_of(QUESTION), range(1))
-    assert asking.start.moment.secrecy.shows_only_facts
-    assert not last.start.moment.secrecy.shows_only_facts
+    assert asking.start.moment.secrecy.hides_explanations
+    assert not last.start.moment.secrecy.hides_explanations
 
 
 def test_the_walk_ends_at_a_step_without_a_solution() -> None:

@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import CampaignRun, run_seed

@@ -10,7 +10,7 @@ from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
 from raftviz.core.session.selection import PickedEvent, PickedServer, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Crash, SetLatency
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.panels.history.rows import Kind, mark_rows, move_rows

@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.ui.panels.selection import answers
 from raftviz.ui.panels.selection.commands import HIDDEN_ANSWERS
 from tests.core.sim.whiteboards import WRITTEN, board, logs
@@ -239,13 +239,13 @@ def test_in_a_lesson_the_answers_wait_until_the_student_asks(person):
 
 
 def test_asking_during_a_question_says_why_no_answer_appears(person):
-    person.session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    person.session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
     person.window.command_actions["analyze"].trigger()
     assert person.status == HIDDEN_ANSWERS
 
 
 def test_a_question_hides_whether_an_entry_can_be_lost(person):
-    person.session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    person.session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
     person.window.controller.select(PickedEntry(1, 2, 2))
     assert person.value_of("stored on").isVisible()
     assert not panel(person).isVisible()

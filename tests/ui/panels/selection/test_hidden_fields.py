@@ -7,7 +7,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.details import USUAL_DETAILS, Detail
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.selection.inspection import Inspection, shown_inspection

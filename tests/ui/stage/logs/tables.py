@@ -5,7 +5,7 @@ from functools import cache
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.ui.stage.logs.grid import LogsRoom

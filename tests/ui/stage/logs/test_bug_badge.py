@@ -6,7 +6,7 @@ from PySide6.QtCore import QSizeF
 from PySide6.QtGui import QFont
 
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.grid import LogsRoom

@@ -9,7 +9,7 @@ from PySide6.QtTest import QTest
 
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.session.selection import PickedCommit, PickedEvent, PickedServer
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT

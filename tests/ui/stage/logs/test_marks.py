@@ -8,7 +8,7 @@ from PySide6.QtGui import QFont
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.unsound_commits import unsound_committer
 from raftviz.core.session.selection import PickedEntry
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface

@@ -8,7 +8,7 @@ import pytest
 from raftviz.core.explain.member_changes import change_between
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.session.selection import PickedCommit
-from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook

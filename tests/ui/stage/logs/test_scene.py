@@ -11,7 +11,7 @@ from raftviz.core.explain.subject import SentenceSubject, subject_of
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.host import shown_log
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.units import ms
 from raftviz.files.trace_files import open_recording
 from raftviz.resources import asset_path

@@ -13,7 +13,7 @@ from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import leaves
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.core.sim.staging import (
     Staging,
 )
@@ -154,14 +154,14 @@ def test_a_lesson_can_hide_next_index():
 
 def test_a_lesson_can_hide_who_knows_of_a_commit():
     session = board(COMMITTED)
-    secrecy = Secrecy(hides_conclusions=True, withheld=frozenset({"commit_index"}))
+    secrecy = Secrecy(phase=Phase.PENDING, withheld=frozenset({"commit_index"}))
     session.spoilers.of_lesson = lambda: secrecy
     assert not any(row.body.known for row in offers_of(session).table.rows)
 
 
 def test_a_wipe_is_told_by_its_result_without_terms():
     session = board(f"{WRITTEN}; crash S1; whiteboard off; wipe S1")
-    session.spoilers.of_lesson = lambda: Secrecy(hides_terms=True)
+    session.spoilers.of_lesson = lambda: Secrecy(precedes_terms=True)
     assert sentence(session) == "S1 lost all data on its disk."
 
 
@@ -297,7 +297,7 @@ def test_a_waiting_message_hides_no_vote():
 
 def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals():
     session = board(REFUSED)
-    session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
     assert offers_of(session).table.rows[3].note.lines[1:] == (
         "S4 is not elected",
         "3 of 5 refused",
@@ -323,7 +323,7 @@ def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals()
 )
 def test_refusals_are_counted_by_the_voters_and_the_rule(cluster, moves, counts):
     session = board(moves, cluster)
-    session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
     note = offers_of(session).table.rows[2].note
     assert [line for line in (note.lines if note else ()) if line.endswith("refused")] == counts
 
@@ -412,7 +412,7 @@ def test_the_only_shown_server_takes_a_request_right_after_its_restart():
 def after_a_decision():
     session = board(COMMITTED)
     withheld = frozenset({"commit_index"})
-    secrecy = Secrecy(hides_conclusions=True, withheld=withheld)
+    secrecy = Secrecy(phase=Phase.PENDING, withheld=withheld)
     session.spoilers.staged = lambda: Staging(own_server=1)
     session.spoilers.of_lesson = lambda: secrecy
     return offers_of(session)

@@ -18,7 +18,7 @@ from raftviz.core.properties.properties import (
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.staging import (
     Staging,
 )

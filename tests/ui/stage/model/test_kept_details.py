@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.sim.details import LEVELS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.logs.tables import now

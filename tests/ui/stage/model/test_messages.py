@@ -5,7 +5,7 @@ import pytest
 
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.events import Lost
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.teaching.lessons.running.open_questions import secrecy_of
 from raftviz.ui.stage.model.messages import lost_message
 from raftviz.ui.stage.model.state import stage_state

@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.partial_state import PartlyKnownHost
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.theme import LIGHT
@@ -114,9 +114,9 @@ def test_terms_and_votes_are_shown_from_the_normal_level_on(secrecy: Secrecy, is
 
 
 def test_a_lesson_without_terms_shows_no_terms_at_the_normal_level() -> None:
-    assert {state.term_text for state in state_of(led_by(), Secrecy(hides_terms=True)).servers} == {
-        ""
-    }
+    assert {
+        state.term_text for state in state_of(led_by(), Secrecy(precedes_terms=True)).servers
+    } == {""}
 
 
 def test_at_the_normal_level_a_healthy_cluster_has_no_notes() -> None:

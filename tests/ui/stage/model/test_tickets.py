@@ -5,7 +5,7 @@ import pytest
 
 from raftviz.core.explain.harm import NO_HARM
 from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
@@ -70,7 +70,7 @@ def test_a_question_before_terms_keeps_the_tickets_as_they_were():
     moment = board(moves, f"{SEATS}\nvariant ack_before_commit").moment
     before, asked = (
         stage_state(attrs.evolve(moment, secrecy=secrecy)).harm.receipts
-        for secrecy in (Secrecy(hides_terms=True), Secrecy(hides_terms=True).only_facts)
+        for secrecy in (Secrecy(precedes_terms=True), Secrecy(precedes_terms=True).only_facts)
     )
     assert [ticket.passenger for ticket in asked] == ["Ann", "Bob"]
     assert asked == before

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.session.edits import add_bookmark
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.playback.time_slider import TimeSlider
@@ -89,7 +89,7 @@ def test_an_open_question_hides_later_terms_and_marks(
 
 
 @pytest.mark.parametrize(
-    "secrecy", [Secrecy(hides_terms=True), NO_SECRETS.seen_from(Viewpoint(3, 0))]
+    "secrecy", [Secrecy(precedes_terms=True), NO_SECRETS.seen_from(Viewpoint(3, 0))]
 )
 def test_the_track_has_one_color_while_terms_are_hidden(
     slider: TimeSlider, secrecy: Secrecy, monkeypatch: pytest.MonkeyPatch

@@ -143,7 +143,7 @@ def _named_actors(seen):
         is_marked |= seen.ring.groups is not None
         # Over a tear, the areas are left out.
         is_marked |= bool(seen.ring.sides and seen.point.subject.argument)
-        would_hint = secrecy.shows_only_facts or actor in secrecy.unmarked_servers
+        would_hint = secrecy.hides_explanations or actor in secrecy.unmarked_servers
         if not is_drawn:
             yield "not visible", str(picked)
         elif not is_marked and not would_hint and seen.needs_outlines:
@@ -170,7 +170,7 @@ def _named_entries(seen):
         ]
         is_marked = any(drawn.is_red or seen.is_outlined(piece.box) for piece, drawn in tiles)
         holders = phrase.servers or {seen.server_of(piece) for piece, _ in tiles}
-        would_hint = moment.secrecy.shows_only_facts or holders <= moment.secrecy.unmarked_servers
+        would_hint = moment.secrecy.hides_explanations or holders <= moment.secrecy.unmarked_servers
         if not tiles:
             yield "not visible", f"entry {index}"
         elif not is_marked and not would_hint and seen.needs_outlines:

@@ -29,7 +29,7 @@ def _hidden(moment) -> set[str]:
         shown.add("votes")
     if "commit_index" in shown:
         shown.add("commits")
-    is_asked = secrecy.shows_only_facts or (
+    is_asked = secrecy.hides_explanations or (
         secrecy.hides_conclusions and "commit_index" in secrecy.withheld
     )
     knows_own = secrecy.viewpoint or moment.staging.own_server

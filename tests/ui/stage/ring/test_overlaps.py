@@ -6,7 +6,7 @@ import pytest
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.sentences import say
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.frames import cluster_picture

@@ -6,7 +6,7 @@ from PySide6.QtTest import QTest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Partition, Request
-from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Viewpoint
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state

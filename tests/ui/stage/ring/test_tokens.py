@@ -8,7 +8,7 @@ from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.subject import SentenceSubject, subject_of
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stage.ring.message_data import TokenTile
 from raftviz.ui.stage.ring.picture import Marks
 from tests.core.sim.worlds import played, sent_messages
@@ -152,7 +152,7 @@ def test_a_message_that_waits_for_the_disk_is_not_on_the_wire():
     assert not picture(seen).messages
 
 
-@pytest.mark.parametrize("secrecy", [Secrecy(hides_terms=True), Secrecy(details=BASIC_DETAILS)])
+@pytest.mark.parametrize("secrecy", [Secrecy(precedes_terms=True), Secrecy(details=BASIC_DETAILS)])
 def test_no_message_names_a_hidden_term(secrecy):
     seen = played("cluster 3 seed=1\nserver S2 term=5\ntimeout S1\nrun 40ms").world
     moments = [attrs.evolve(moment, secrecy=secrecy) for moment in every_moment(seen)]

@@ -15,7 +15,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history

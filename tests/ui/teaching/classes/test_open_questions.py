@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.secrecy import NO_SECRETS, Viewpoint
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.history.explanation import ANSWER_FIRST
 from tests.teaching.lessons.running.sample_tasks import WHO

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.scenario.variant_codes import code_of
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.units import ms
 from raftviz.files import page_file
 from raftviz.files.document_kind import DocumentKind, kind_of_file
@@ -347,7 +347,7 @@ def test_a_page_of_the_first_lesson_omits_terms_as_the_window_does(tmp_path):
         return {str(part[1]) for part in parts if re.fullmatch(r"term \d|t\d", str(part[1]))}
 
     run = step_of("why-agree", 2)
-    assert all(moment.secrecy.hides_terms for moment in run.moments(run.stretches[0]))
+    assert all(moment.secrecy.precedes_terms for moment in run.moments(run.stretches[0]))
     assert terms(run) < terms(attrs.evolve(run, secrecy=NO_SECRETS))
 
 

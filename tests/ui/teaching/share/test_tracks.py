@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.subject import subject_of
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE

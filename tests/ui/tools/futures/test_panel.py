@@ -11,7 +11,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Recording
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION
 from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.tools.futures.question import FollowedEntry

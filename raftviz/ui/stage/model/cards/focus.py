@@ -96,7 +96,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
             check = None if rests(moment) else check_in(moment.branch, last_step(moment).count - 1)
     elif 0 <= subject.number < moment.count:
         records, check = [moment.branch[subject.number]], check_in(moment.branch, subject.number)
-    if check and (check.is_usual or moment.secrecy.hides_terms or moment.hides_bug):
+    if check and (check.is_usual or moment.secrecy.precedes_terms or moment.hides_bug):
         check = None
     if subject.named_indexes is not None and not subject.is_outlined:
         check = None  # In free play, a card tells a check only while its event is the present one.
@@ -104,7 +104,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         follower = state.all_hosts[check.follower]
         if shown_log(follower).term_at(check.index) != check.found:
             check = None  # The row no longer shows what the follower has compared.
-    deletions = () if moment.secrecy.shows_only_facts else tuple(_deletions(moment, records))
+    deletions = () if moment.secrecy.hides_marks else tuple(_deletions(moment, records))
     if deletions and not moment.network.is_whiteboard:
         deletions += tuple(_same_deletions(moment, subject.number, deletions[0]))
     return LogsFocus(
@@ -115,9 +115,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         deletions,
         subject.is_outlined,
         subject.named_indexes,
-        frozenset()
-        if moment.secrecy.shows_only_facts
-        else moment.staging.compared_at(moment.count),
+        frozenset() if moment.secrecy.hides_marks else moment.staging.compared_at(moment.count),
     )
 
 

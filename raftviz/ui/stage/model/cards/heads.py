@@ -4,7 +4,7 @@ import msgspec
 
 from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.sim.host import CRASHED, Host
-from raftviz.core.sim.viewpoint import asked_flight, named_index
+from raftviz.core.sim.secrecy.viewpoint import asked_flight, named_index
 from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.ui.stage.model.detail_words import vote_words
 from raftviz.ui.stage.model.state import StageState
@@ -44,11 +44,11 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
 def head_of(state: StageState, host: Host) -> RowHead:
     """Return the beginning of the row of a server. It agrees with the server on the ring."""
     moment, shown = state.moment, state.servers[host.id - 1]
-    if moment.secrecy.viewpoint and host.unknown:
+    if moment.secrecy.hides_cluster and host.unknown:
         return _seen_head(state, host)
     recording = moment.history.recording
     is_own = host.id in (moment.staging.own_server, recording and recording.own_server)
-    you = "you" if is_own or moment.secrecy.viewpoint else ""
+    you = "you" if is_own or moment.secrecy.hides_cluster else ""
     return RowHead(
         shown.name,
         shown.word or (shown.role if "roles" in state.details else ""),
@@ -84,7 +84,7 @@ def shown_vote(state: StageState, host: Host) -> str:
     recording = state.moment.history.recording
     is_needed = (
         "voted_for" in state.details
-        or secrecy.viewpoint
+        or secrecy.hides_cluster
         or state.moment.staging.own_server
         or (recording and recording.own_server)
         or state.harm.servers

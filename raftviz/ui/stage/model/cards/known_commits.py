@@ -6,25 +6,10 @@ from raftviz.raft.server import Follower, FollowerRead, Leader, Server
 from raftviz.ui.stage.model.state import StageState
 
 
-def shows_knowledge(state: StageState) -> bool:
-    """Return whether tiles are solid or pale. An open question can build on a commit, and ask who knows of it."""
-    secrecy = state.moment.secrecy
-    is_asked_later = secrecy.hides_conclusions and "commit_index" in secrecy.withheld
-    is_asked = secrecy.shows_only_facts or is_asked_later
-    return "commit_index" in state.details or ("commits" in state.details and not is_asked)
-
-
-def question_hides_commits(state: StageState) -> bool:
-    """Return whether tiles are neutral because of a question, and not because commits are not taught yet."""
-    secrecy = state.moment.secrecy
-    is_taught = "commits" not in secrecy.withheld or secrecy.hides_clients
-    return secrecy.hides_conclusions and is_taught and not shows_knowledge(state)
-
-
 def known_commit(state: StageState, host: Host) -> int | None:
     """Return the commit index of a server, or None if it is hidden or not recorded. Students know their own."""
     is_own = host.id == state.moment.staging.own_server and "commits" in state.details
-    if not (is_own or shows_knowledge(state)) or "commit_index" in host.unknown:
+    if not (is_own or state.moment.secrecy.shows_known_commits) or "commit_index" in host.unknown:
         return None
     if host.status is CRASHED:
         # A crash erases the commit index, but a snapshot contains only committed entries (§7).
@@ -34,7 +19,10 @@ def known_commit(state: StageState, host: Host) -> int | None:
 
 def read_indexes(state: StageState) -> dict[int, int]:
     """Return the read index of each server at which a read waits. An open question hides them."""
-    if state.setting.around.cluster.options.reads == "log" or state.moment.secrecy.shows_only_facts:
+    if (
+        state.setting.around.cluster.options.reads == "log"
+        or state.moment.secrecy.hides_explanations
+    ):
         return {}
     return {
         server: read.index

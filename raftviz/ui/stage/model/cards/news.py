@@ -12,7 +12,7 @@ from raftviz.core.sim.decisions.decision import COMMIT, LEAD, READ
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
-from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
+from raftviz.core.sim.secrecy.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.plurals import counted
@@ -78,7 +78,7 @@ def shows_check(state: StageState, check: ConsistencyCheck, focus: LogsFocus) ->
     """Return whether the cards tell a consistency check. An author who shows the indexes shows it, too."""
     if (check.leader, check.index, check.term) in focus.of_verdict:
         return True
-    return "indexes" in state.moment.secrecy.given or state.tells(("note", (_check_words(check),)))
+    return state.moment.secrecy.features("indexes") or state.tells(("note", (_check_words(check),)))
 
 
 def _check_words(check: ConsistencyCheck) -> str:

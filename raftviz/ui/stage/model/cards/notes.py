@@ -51,7 +51,7 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
     A candidate keeps its count, unless its tally has the names.
     A decision is followed by the disk write that delays its response.
     """
-    if state.moment.secrecy.viewpoint:
+    if state.moment.secrecy.hides_cluster:
         return RowNote(news) if news else None
     harm = state.harm.notes_of(host.id) if state.harm.notes else ()
     if harm and not state.tells(("harm", host.id)):
@@ -118,7 +118,7 @@ def facts_of(state: StageState, host: Host, commit_index: int | None = None) -> 
         facts += storage_facts(state, host)
     elif commit_index is not None and host.is_up and state.kept.has(("commit_index",)):
         facts.append(f"commitIndex {commit_index}")
-    if not secrecy.viewpoint:
+    if not secrecy.hides_cluster:
         facts += _facts(state, host)
     return tuple(facts)
 
@@ -128,7 +128,7 @@ def uses_facts(state: StageState) -> bool:
     moment, around = state.moment, state.setting.around
     if state.details & {"indexes", "memory"} or state.kept.has(("commit_index",)):
         return True
-    if moment.secrecy.viewpoint:
+    if moment.secrecy.hides_cluster:
         return False
     if state.details >= _DISK_DETAILS or around.cluster.options.reads in ("index", "lease"):
         return True

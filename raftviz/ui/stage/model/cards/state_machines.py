@@ -14,7 +14,7 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.model.cards.known_commits import shows_knowledge, waiting_read
+from raftviz.ui.stage.model.cards.known_commits import waiting_read
 from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.detail_words import (
     LONGEST_VALUE,
@@ -74,10 +74,10 @@ class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
 def is_machine_topic(state: StageState) -> bool:
     """Return whether the values matter: for the harm, for a lesson's step, or for reads that avoid the log."""
     secrecy = state.moment.secrecy
-    if state.harm.values or "values" in secrecy.given & state.details:
+    if state.harm.values or (secrecy.features("values") and secrecy.shows("values")):
         return True
     has_reads = state.setting.around.cluster.options.reads != "log"
-    return has_reads and "values" not in secrecy.withheld and not secrecy.hides_conclusions
+    return has_reads and secrecy.shows_read_values
 
 
 def machine_title(state: StageState) -> str:
@@ -86,19 +86,14 @@ def machine_title(state: StageState) -> str:
     Values can answer any question. So before its answer they appear only if the question builds on them.
     """
     is_recorded = any("machine" not in host.unknown for host in state.cluster.hosts.values())
-    if is_recorded and (_has_usual_values(state) or is_machine_topic(state)):
+    if is_recorded and (state.moment.secrecy.shows_values or is_machine_topic(state)):
         return MACHINE_TITLES.get(state.moment.history.settings.options.machine, "values")
     return ""
 
 
-def _has_usual_values(state: StageState) -> bool:
-    return "values" in state.details and not state.moment.secrecy.hides_conclusions
-
-
 def shown_skips(state: StageState, host: Host) -> tuple[int, ...]:
-    """Return the indexes whose tiles have the sign ↺. No question builds on them, but many ask for them."""
-    is_introduced = not state.details.isdisjoint(("values", "sessions"))
-    if state.moment.secrecy.hides_conclusions or not is_introduced or host.status is CRASHED:
+    """Return the indexes whose tiles have the sign ↺."""
+    if not state.moment.secrecy.shows_skips or host.status is CRASHED:
         return ()
     return skipped_indexes(state.moment, host)
 
@@ -158,7 +153,7 @@ def machine_facts(state: StageState, host: Host, skipped: tuple[int, ...]) -> tu
     if sessions := sessions_of(state, host, repeats):
         first, *others = sessions
         facts += SessionFact(f"{REMEMBERS} {first}", first, *first.shorter), *others
-    if shows_knowledge(state) and "last_applied" not in host.unknown:
+    if state.moment.secrecy.shows_known_commits and "last_applied" not in host.unknown:
         index, read = server.last_applied, waiting_read(server)
         lags = index != server.commit_index and "commit_index" not in host.unknown
         is_awaited = read is not None and (read.index or 0) > index
@@ -179,7 +174,7 @@ def snapshot_values(state: StageState, host: Host) -> str:
     snapshot = (host.disk.durable if host.status is CRASHED else host.server).snapshot
     if snapshot is None or not host.unknown.isdisjoint(("snapshot", "entries")):
         return ""
-    if "snapshots" not in state.details and not _has_usual_values(state):
+    if "snapshots" not in state.details and not state.moment.secrecy.shows_values:
         return ""
     moment, replica = state.moment, snapshot.replica
     keys = _newest_keys(moment, replica, snapshot.last_included_index)

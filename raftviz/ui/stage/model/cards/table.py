@@ -32,9 +32,9 @@ from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
+from raftviz.core.sim.secrecy.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.core.sim.units import NEVER
-from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
@@ -44,7 +44,6 @@ from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
 from raftviz.ui.stage.model.cards.heads import RowHead, head_of
 from raftviz.ui.stage.model.cards.known_commits import (
     known_commit,
-    question_hides_commits,
     read_indexes,
 )
 from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
@@ -330,7 +329,7 @@ def logs_table(
         bug_words=state.setting.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
         committed_changes=committed_changes(moment) if has_commits else (),
-        hides_commits=question_hides_commits(state),
+        hides_commits=state.moment.secrecy.question_hides_commits,
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     )
 
@@ -349,15 +348,15 @@ def _shows_receipts(state: StageState) -> bool:
         return state.is_whiteboard and "commits" in state.details
     is_short = state.is_whiteboard or moment.committed.last_index <= _MOST_TICKETS
     # A torn ticket is always drawn. Alone in the row, it would seem to be the only ticket.
-    joins_torn = bool(state.harm.receipts) and not question_hides_commits(state)
-    return is_short and ("commits" in state.details or moment.secrecy.hides_terms or joins_torn)
+    joins_torn = bool(state.harm.receipts) and not state.moment.secrecy.question_hides_commits
+    return is_short and ("commits" in state.details or moment.secrecy.precedes_terms or joins_torn)
 
 
 def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     """Return the rows as the deciding server knows them: the message, its own log, and what it counts."""
     you, hosts, details = viewpoint.server, state.cluster.hosts, state.details
     me, has_indexes, news = hosts[you].server, "indexes" in details, seen_news(state, you)
-    is_asked = not viewpoint.decision and "indexes" in state.moment.secrecy.given
+    is_asked = not viewpoint.decision and state.moment.secrecy.features("indexes")
     next_index = me.role.next_index if is_asked and isinstance(me.role, Leader) else {}
     flight = asked_flight(state.moment)
     sender = flight.source if flight and flight.source in hosts else 0
@@ -460,13 +459,13 @@ def durable_index(host: Host) -> int:
 def election_of(state: StageState, subject: SentenceSubject) -> ShownElection | None:
     """Return the election whose votes the cards tell, or None."""
     moment = state.moment
-    if "votes" not in state.details or moment.secrecy.viewpoint:
+    if "votes" not in state.details or moment.secrecy.hides_cluster:
         return None
     if state.is_whiteboard:
         return state.whiteboard_election
     return (
         None
-        if moment.secrecy.shows_only_facts
+        if moment.secrecy.hides_explanations
         else clock_election(moment, state.cluster, subject.number)
     )
 
@@ -520,9 +519,7 @@ def _chosen_leader(
     chosen = next((host for host in leaders if host.id == sender), None)
     if "indexes" in state.details:
         return chosen or next(iter(leaders), None), everyone
-    secrecy = moment.secrecy
-    is_hidden = "indexes" in secrecy.withheld or secrecy.shows_only_facts or not secrecy.shows_terms
-    return None if is_hidden else chosen, receivers
+    return chosen if moment.secrecy.shows_selected_indexes else None, receivers
 
 
 def _faults(state: StageState) -> Iterator[str]:

@@ -9,7 +9,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.sentences import Text, joined, say
-from raftviz.ui.stage.model.cards.known_commits import known_commit, shows_knowledge
+from raftviz.ui.stage.model.cards.known_commits import known_commit
 from raftviz.ui.stage.model.cards.table import LogRow, durable_index, leaders_of
 from raftviz.ui.stage.model.cards.waits import shows_saving
 from raftviz.ui.stage.model.state import StageState
@@ -18,11 +18,11 @@ from raftviz.ui.stage.model.tooltips import item_lines, visible_text
 
 def card_details(state: StageState, row: LogRow) -> list[str]:
     """Return the lines that follow the description of a card."""
-    if state.moment.secrecy.viewpoint:
+    if state.moment.secrecy.hides_cluster:
         return item_lines(state, 0, PickedServer(row.server)).splitlines()[1:]
     host = state.cluster.hosts[row.server]
     lines = [tally.words for tally in state.tallies if tally.server == row.server]
-    if shows_knowledge(state):
+    if state.moment.secrecy.shows_known_commits:
         applied = value_or_unknown(host, "last_applied", host.server.last_applied)
         lines.append(f"lastApplied {applied}")
     return lines
@@ -31,7 +31,7 @@ def card_details(state: StageState, row: LogRow) -> list[str]:
 def cell_details(state: StageState, row: LogRow, index: int) -> list[str]:
     """Return the lines that follow the description of an index in a row."""
     host, log = state.cluster.hosts[row.server], row.body.log
-    if state.moment.secrecy.viewpoint:
+    if state.moment.secrecy.hides_cluster:
         from raftviz.core.explain.viewpoint_text import seen_entry_text  # noqa: PLC0415 - only needed for decisions
 
         if row.body.known is not None and index <= log.last_index:
@@ -63,7 +63,7 @@ def copies_words(state: StageState, index: int, leader: int = 0) -> list[str]:
 def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     naming, index, server = state.moment.naming, entry.index, host.server
     lines: list[Text] = []
-    names_leader = "roles" in state.details and not state.moment.secrecy.shows_only_facts
+    names_leader = "roles" in state.details and not state.moment.secrecy.hides_explanations
     first = state.moment.committed.first_entry_at(index) if "commits" in state.details else None
     if first and first.term and _has_rival(shown_log(host), first):
         other = entry_words(first, naming)
@@ -99,7 +99,7 @@ def _disk_words(state: StageState, host: Host, index: int) -> str:
         return "The recording does not show whether the entry is on disk."
     if index <= durable_index(host):
         return "On disk."
-    if state.moment.secrecy.shows_only_facts:
+    if state.moment.secrecy.hides_explanations:
         return "Not on disk yet."
     return "Not on disk yet. The entry would be lost if the server crashed now."
 
@@ -118,12 +118,12 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
     )
     if index <= state.moment.committed.last_index_in(shown_log(host)):
         committer = unsound_committer(state.moment, shown_log(host), index)
-        if committer or not shows_knowledge(state):
+        if committer or not state.moment.secrecy.shows_known_commits:
             return f"{committer} committed this entry." if committer else "Committed."
         if knowing:
             return say("Committed. Servers that know about the commit: {knowing}.", knowing=knowing)
         return "Committed, but no running server knows about the commit."
-    if knowing and shows_knowledge(state):
+    if knowing and state.moment.secrecy.shows_known_commits:
         return say(
             "Not committed. Servers that treat the entry as committed: {knowing}.", knowing=knowing
         )

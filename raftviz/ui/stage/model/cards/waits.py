@@ -50,7 +50,7 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
             yield f"{counted(len(host.backlog), 'message')} waiting"
         return
     server = host.server
-    concludes = "commits" in state.details and not state.moment.secrecy.hides_conclusions
+    concludes = state.moment.secrecy.shows_commit_hints
     counts = counts_at(state.moment, host) if type(server.role) is Leader else {}
     yield from _read_words(state, server, counts.get(Counted.READ))
     if concludes and type(server.role) is Leader:
@@ -124,7 +124,7 @@ def _read_words(state: StageState, server: Server, count: QuorumCount | None) ->
     """Yield what the oldest unanswered read of a server waits for."""
     if (read := waiting_read(server)) is None:
         return
-    if state.moment.secrecy.shows_only_facts:
+    if state.moment.secrecy.hides_explanations:
         yield READ_WAITS
         return
     if (

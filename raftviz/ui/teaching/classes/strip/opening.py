@@ -46,7 +46,7 @@ def _sources(context: AppContext, plans: ClassPlans) -> dict[str, Callable[[], D
         panel for panel in shown if panel not in ("lessons", PanelId.HISTORY, PanelId.SELECTION)
     ]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
-    settings["show"] = ", ".join(sorted(session.spoilers.secrecy.details - USUAL_DETAILS))
+    settings["show"] = ", ".join(sorted(session.spoilers.secrecy.shown_details - USUAL_DETAILS))
     if show and show.shown:
         settings.update(picture_settings(show.shown, session))
     title = session.title or "The cluster"

@@ -9,8 +9,8 @@ from raftviz.core.reference.catalogue import SECTIONS, ClauseSection, place_of
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, what_if_question
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
-from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.details import USUAL_DETAILS, DetailChange
+from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.raft.sentences import capitalized
@@ -36,7 +36,7 @@ _LEAST_MOVES = 7
 _ELECTED_US = ms(500)
 """By this time, the cluster with a safe rule has its first leader."""
 
-_SECRECY = Secrecy(details=USUAL_DETAILS, withheld=frozenset({"indexes"}))
+_SECRECY = of_slide(USUAL_DETAILS, DetailChange(hidden=frozenset({"indexes"})))
 """A story needs terms and commits, even if the slide hides them."""
 
 

@@ -26,7 +26,7 @@ def what_if_title(detour: Session) -> str:
 def picture_settings(slide: PreparedSlide, session: Session) -> dict[str, str]:
     """Return the settings with which a position looks like the slide on which it was played."""
     secrecy = session.spoilers.secrecy
-    hidden = USUAL_DETAILS - secrecy.details
+    hidden = USUAL_DETAILS - secrecy.shown_details
     if secrecy.hides_conclusions:  # The new slide has no question that could hide anything.
         hidden &= FACT_DETAILS
     settings = {"hide": ", ".join(sorted(hidden))}

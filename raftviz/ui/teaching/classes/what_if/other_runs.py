@@ -8,7 +8,8 @@ from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Drop
 from raftviz.core.sim.details import Detail
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import capitalized
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.what_if.fresh_cluster import (
@@ -63,12 +64,8 @@ def shows_sliders(show: SlideShow) -> bool:
 def _secrecy(context: AppContext, show: SlideShow, *needed: Detail) -> Secrecy:
     """Hide what the slide has not introduced, but not what only its open question hides."""
     known, run = context.session.session.spoilers.secrecy, show.shown.run if show.shown else None
-    details = story_details(run) if run and known.hides_conclusions else known.details
-    return Secrecy(
-        hides_terms=known.hides_terms,
-        details=details | {"other_servers", *needed},
-        withheld=known.withheld,
-    )
+    details = story_details(run) if run and known.hides_conclusions else known.shown_details
+    return of_story(known, details | {"other_servers", *needed})
 
 
 def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]:

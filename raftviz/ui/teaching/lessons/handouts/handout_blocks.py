@@ -12,8 +12,8 @@ from raftviz.core.scenario.action_grammar import shown_statement
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import OPEN_QUESTION
-from raftviz.core.sim.viewpoint import as_seen
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
+from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.teaching.lessons import model

@@ -18,7 +18,7 @@ import attrs
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.class_plan import Slide
@@ -303,7 +303,7 @@ class _Composer:
     ) -> str:
         if not run.has_cluster:
             return ""
-        secrecy = attrs.evolve(run.secrecy, viewpoint=viewpoint)
+        secrecy = run.secrecy.with_viewpoint(viewpoint)
         return self._new_picture(
             [attrs.evolve(moment, secrecy=secrecy, staging=run.staging) for moment in moments]
         )

@@ -9,7 +9,7 @@ from PySide6.QtGui import QImage, QPainter
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.subject import argument_subject
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.viewpoint import as_seen
+from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.teaching.classes.slide_pictures import ExportedPicture
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box

@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Phase, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.ui.stage.model.cards.table import logs_table
@@ -104,7 +104,7 @@ def test_a_repeat_that_a_bug_executed_is_not_called_skipped(before, between):
     assert (values(row), row.body.skipped) == (["10"], set())
 
 
-@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
 def test_an_open_question_hides_values_and_skipped_entries(secrecy):
     rows = table(played(repeated(), "compact S2"), secrecy).rows
     assert not any(row.machine or row.body.skipped or row.body.state for row in rows)
@@ -139,6 +139,6 @@ def test_a_screen_reader_gets_the_values_and_the_skipped_entries():
     assert {"Counter: 5", "Skipped as repeated: #2"} <= {*lines}
 
 
-@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
 def test_an_open_question_hides_the_value_that_a_read_will_get(secrecy):
     assert table(cluster("request x=1 to S1", reads="index"), secrecy).rows[0].machine is None

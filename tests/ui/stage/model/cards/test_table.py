@@ -8,7 +8,7 @@ from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.stage.logs.words import table_words

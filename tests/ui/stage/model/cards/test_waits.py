@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Phase, Secrecy
 from raftviz.core.sim.staging import (
     Staging,
 )
@@ -127,7 +127,7 @@ def test_a_count_does_not_run_the_function_of_a_user():
     assert parts(now(world)) == ("#1 confirmed by S1 · needs an unknown number",)
 
 
-@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
 @pytest.mark.parametrize(
     ("script", "facts"), [(ASKS, ("votes from S1 S2",)), (WROTE, ()), (OLD, ())]
 )

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from raftviz.core.session.selection import PickedEntry, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import ONLY_WATCHING, Staging
 from raftviz.ui.base.session.arrangement import WindowFacts, WindowMode
 from tests.ui.user import Person, SharedWindow, by_id, quiet_session, selection_buttons

@@ -1,0 +1,302 @@
+"""What raftviz may show of a run. Each ``Moment`` carries a ``Secrecy``, whose rules decide it.
+
+Facts are what servers store and send, and what has happened. Everything that raftviz derives from them is a
+conclusion. Code that reads events after the moment stops at ``moment.known_count``, or reads ``moment.known``.
+"""
+
+from enum import IntEnum
+
+import attrs
+
+from raftviz.core.sim.details import FACT_DETAILS, LEVELS, USUAL_DETAILS, Detail, Details
+from raftviz.core.sim.units import NEVER
+
+UNNAMED_PROPERTY = "A guarantee"
+
+_RESULTS: Details = frozenset({"votes", "commits"})
+
+
+@attrs.frozen
+class Viewpoint:
+    """A student decides for ``server`` about a message, and sees only this server and this message.
+
+    ``decision`` is the name of the decision. With it, the stage omits values that only other decisions need.
+    """
+
+    server: int
+    flight_id: int
+    decision: str = ""
+
+
+class Phase(IntEnum):
+    """How near a question is. Each phase also hides what the earlier ones hide."""
+
+    FREE = 0
+    PENDING = 1
+    """A step leads to a question, or plays its answer."""
+    ASKED = 2
+    """A question waits for its answer. Its subject can be anything, so only facts remain."""
+    DECIDING = 3
+    """A student decides for a server, and sees only what ``as_seen`` returns."""
+
+
+_FREE, _PENDING, _ASKED, _DECIDING = Phase  # Each frame reads rules, and a global is faster.
+
+
+@attrs.frozen(kw_only=True)
+class Secrecy:
+    """What the window, the projector, pages and handouts omit. The owner is ``SpoilerGuard``."""
+
+    # The inputs, which only this package reads.
+    phase: Phase = _FREE
+    details: Details = USUAL_DETAILS
+    given: Details = frozenset()
+    withheld: Details = frozenset()
+    mentions: frozenset[str] = frozenset()
+    """What an author's pointers quote, the questions of a step, and the sentences of a slide."""
+
+    # The answers that need no rule.
+    known_count: int = NEVER
+    known_us: int = NEVER
+    """Events after this number and this time are hidden until the displayed time has reached them."""
+    unmarked_servers: frozenset[int] = frozenset()
+    """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
+    viewpoint: Viewpoint | None = None
+    """Who decides about which message. It is set exactly in the phase ``DECIDING``."""
+    precedes_terms: bool = False
+    """Whether terms and properties are not taught yet. Then all panels omit them, not only the stage."""
+    hides_clients: bool = False
+    """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
+    hides_responses: bool = False
+    """Whether the messages to these clients are hidden, too. A ticket on its way would reveal a commit."""
+    hides_cards: bool = False
+    """Whether the window shows only the ring, because the logs would answer a question."""
+
+    @property
+    def hides_conclusions(self) -> bool:
+        """Whether to omit what follows from the state, such as which side of a partition can commit."""
+        return self.phase >= _PENDING
+
+    @property
+    def hides_explanations(self) -> bool:
+        """Whether sentences and notes tell only what has happened, and not why or with which result."""
+        return self.phase >= _ASKED
+
+    @property
+    def hides_harm(self) -> bool:
+        """Whether to omit violations, and the damage that they have done."""
+        return self.phase >= _ASKED
+
+    @property
+    def hides_marks(self) -> bool:
+        """Whether to omit what directs attention: highlights, bookmarks and the marks of the slider."""
+        return self.phase >= _ASKED
+
+    @property
+    def hides_cluster(self) -> bool:
+        """Whether to omit all that a deciding server cannot know: other servers, the network and the past."""
+        return self.phase is _DECIDING
+
+    @property
+    def hides_later_events(self) -> bool:
+        """Whether events can be hidden although they are already simulated."""
+        return self.known_us < NEVER
+
+    @property
+    def awaits_prediction(self) -> bool:
+        """Whether a question asks what happens next."""
+        return self.hides_conclusions and self.hides_later_events
+
+    @property
+    def shows_outlook(self) -> bool:
+        """Whether a sentence may tell what will happen."""
+        return self.phase is _FREE and not self.hides_later_events
+
+    @property
+    def precedes_raft(self) -> bool:
+        """Whether a lesson has not introduced Raft yet. Then servers have no roles, guarantees or bugs."""
+        return self.precedes_terms and "roles" not in self.details
+
+    def shows(self, detail: Detail) -> bool:
+        """Return whether the stage shows a detail."""
+        return self.shows_terms if detail == "terms" else detail in self.details
+
+    def features(self, detail: Detail) -> bool:
+        """Return whether an author asks for a detail by name. It stays, because questions build on it."""
+        return detail in self.given
+
+    def may_add(self, detail: Detail) -> bool:
+        """Return whether a view may show a detail by itself, because no author hides it by name."""
+        return detail not in self.withheld
+
+    @property
+    def shows_everything(self) -> bool:
+        """Whether the stage keeps even the details that no longer matter."""
+        return self.details >= LEVELS[-1]
+
+    @property
+    def shows_terms(self) -> bool:
+        """Whether the stage, its sentence and the timeline name terms. A slide can hide known terms."""
+        return "terms" in self.details and not self.precedes_terms
+
+    @property
+    def shows_commits(self) -> bool:
+        """Whether the committed log of the cluster is shown."""
+        return "commits" in self.details and self.phase < _DECIDING
+
+    @property
+    def shows_commit_hints(self) -> bool:
+        """Whether notes tell who can commit, and what a commit waits for."""
+        return "commits" in self.details and self.phase is _FREE
+
+    @property
+    def shows_known_commits(self) -> bool:
+        """Whether tiles are solid or pale. A question can build on a commit, and ask who knows of it."""
+        hidden_from = _PENDING if "commit_index" in self.withheld else _ASKED
+        is_usual = "commits" in self.details and self.phase < hidden_from
+        return is_usual or "commit_index" in self.details
+
+    @property
+    def shows_own_commits(self) -> bool:
+        """Whether a deciding server sees its commit index. A vote does not depend on it."""
+        viewpoint = self.viewpoint
+        return viewpoint is not None and viewpoint.decision != "vote" and "commits" in self.details
+
+    @property
+    def shows_sent_commits(self) -> bool:
+        """Whether a message shows its leader's commit index."""
+        return "commit_index" in self.details or self.withheld.isdisjoint(
+            ("commits", "commit_index")
+        )
+
+    @property
+    def shows_commit_effects(self) -> bool:
+        """Whether to show the values from which a commit follows, such as what is applied."""
+        return "commits" in self.details or self.phase < _ASKED
+
+    @property
+    def shows_receipts(self) -> bool:
+        """Whether clients show their results. Before terms are taught, these are only facts."""
+        return self.shows_commit_effects or self.precedes_terms
+
+    @property
+    def hides_commit_harm(self) -> bool:
+        """Whether to omit the mark on a server that has broken a rule about commits."""
+        return self.hides_conclusions and "commits" in self.withheld
+
+    @property
+    def question_hides_commits(self) -> bool:
+        """Whether tiles are neutral because of a question, and not because commits are not taught yet."""
+        is_taught = "commits" not in self.withheld or self.hides_clients
+        return self.hides_conclusions and is_taught and not self.shows_known_commits
+
+    @property
+    def shows_saving(self) -> bool:
+        """Whether the stage tells what is not on disk yet. Until a lesson has introduced commits, it does not."""
+        return (self.shows_commits and "disks" not in self.withheld) or "disks" in self.details
+
+    @property
+    def shows_values(self) -> bool:
+        """Whether cards show their state machines without a special reason."""
+        return "values" in self.details and self.phase is _FREE
+
+    @property
+    def shows_read_values(self) -> bool:
+        """Whether cards show their state machines if reads avoid the log."""
+        return "values" not in self.withheld and self.phase is _FREE
+
+    @property
+    def shows_skips(self) -> bool:
+        """Whether tiles mark repeated commands. No question builds on these marks, but many ask for them."""
+        return self.phase is _FREE and not self.details.isdisjoint(("values", "sessions"))
+
+    @property
+    def shows_selected_indexes(self) -> bool:
+        """Whether a selection adds nextIndex and matchIndex to the cards."""
+        return "indexes" not in self.withheld and self.phase < _ASKED and self.shows_terms
+
+    @property
+    def shows_arguments(self) -> bool:
+        """Whether the stage may argue with majorities."""
+        is_taught = self.shows_terms and self.details >= {"roles", "other_servers"}
+        is_free = self.phase is _FREE and not self.unmarked_servers
+        return is_taught and is_free and "majorities" not in self.withheld
+
+    @property
+    def shows_analysis(self) -> bool:
+        """Whether raftviz answers questions about the logs, such as who can win."""
+        is_taught = self.withheld.isdisjoint(("terms", "roles", "commits"))
+        return self.phase is _FREE and is_taught and not self.precedes_terms
+
+    @property
+    def shown_details(self) -> Details:
+        """All details that the stage shows."""
+        return self.details - {"terms"} if self.precedes_terms else self.details
+
+    @property
+    def wording_key(self) -> tuple[object, ...]:
+        """A key for caches, which changes if the sentence about an event or its subject can change."""
+        return min(self.phase, _ASKED), self.shows_terms, self.details, self.unmarked_servers
+
+    def property_name(self, title: str) -> str:
+        """Return what to call the property of Raft with this title, at the start of a sentence."""
+        return UNNAMED_PROPERTY if self.precedes_terms else title
+
+    def without(self, details: Details) -> "Secrecy":
+        """Return this secrecy without the details from which students could read an answer."""
+        return attrs.evolve(self, details=self.details - details)
+
+    def known_until(self, count: int = 0, time_us: int = 0) -> "Secrecy":
+        """Return this secrecy without the events after a position, by default the displayed one."""
+        return attrs.evolve(self, known_count=count, known_us=time_us)
+
+    @property
+    def before_answer(self) -> "Secrecy":
+        """This secrecy without hints and later events, for the time in which a run plays an answer."""
+        return attrs.evolve(self, phase=max(self.phase, _PENDING), known_count=0, known_us=0)
+
+    @property
+    def only_facts(self) -> "Secrecy":
+        """This secrecy while a question is asked."""
+        details = self.details & (FACT_DETAILS | self.given)
+        return attrs.evolve(self, phase=max(self.phase, _ASKED), details=details)
+
+    @property
+    def with_open_question(self) -> "Secrecy":
+        """This secrecy for a picture that can be seen before its question is answered."""
+        return self.before_answer.only_facts
+
+    def with_viewpoint(self, viewpoint: Viewpoint | None) -> "Secrecy":
+        """Return this secrecy while a student decides for a server, or for none."""
+        if viewpoint is None:
+            return attrs.evolve(self, phase=min(self.phase, _ASKED), viewpoint=None)
+        return attrs.evolve(self.only_facts, phase=_DECIDING, viewpoint=viewpoint)
+
+    def seen_from(self, viewpoint: Viewpoint) -> "Secrecy":
+        """Return the secrecy of an open decision, without later events."""
+        return self.known_until().with_viewpoint(viewpoint)
+
+    @property
+    def in_detour(self) -> "Secrecy":
+        """This secrecy in a copy of the run, in which a teacher can act on each server."""
+        return attrs.evolve(self.with_viewpoint(None), unmarked_servers=frozenset())
+
+    @property
+    def with_results(self) -> "Secrecy":
+        """This secrecy in a what-if, whose sentences tell who wins and what is committed."""
+        results = frozenset() if self.precedes_raft else _RESULTS
+        return attrs.evolve(
+            self,
+            phase=_FREE,
+            viewpoint=None,
+            hides_clients=False,
+            hides_responses=False,
+            details=self.details | results,
+            withheld=self.withheld - results,
+        )
+
+
+NO_SECRETS = Secrecy()
+
+OPEN_QUESTION = NO_SECRETS.with_open_question
+"""For a picture that can be seen before any of its questions is answered, for example on paper."""

@@ -1,0 +1,61 @@
+"""Builds the ``Secrecy`` of a step, a slide and a story."""
+
+import attrs
+
+from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase, Secrecy
+
+
+def of_step(
+    level: Details,
+    change: DetailChange,
+    phase: Phase,
+    *,
+    given: Details,
+    mentions: frozenset[str],
+    unmarked_servers: frozenset[int],
+    hides_clients: bool,
+    hides_responses: bool,
+    hides_cards: bool,
+) -> Secrecy:
+    """Return the secrecy of a lesson's step. If it hides terms, they are not taught yet."""
+    secrecy = Secrecy(
+        phase=phase,
+        details=change.applied_to(level),
+        given=given,
+        withheld=change.hidden,
+        precedes_terms="terms" in change.hidden,
+        mentions=mentions,
+        unmarked_servers=unmarked_servers,
+        hides_clients=hides_clients,
+        hides_responses=hides_responses,
+        hides_cards=hides_cards,
+    )
+    return secrecy.only_facts if phase >= Phase.ASKED else secrecy
+
+
+def given_by_slide(change: DetailChange) -> Details:
+    """Return the conclusions that stay during the vote of a slide: only values, if it names them."""
+    return change.named & {"values"}
+
+
+def of_slide(
+    level: Details,
+    change: DetailChange = NO_CHANGE,
+    mentions: frozenset[str] = frozenset(),
+    step: Secrecy | None = None,
+) -> Secrecy:
+    """Return the secrecy of a slide, which can show a ``step``. A free run is a slide that changes nothing."""
+    if step is None and change is NO_CHANGE and level is USUAL_DETAILS:
+        step = NO_SECRETS
+    base = step or Secrecy(details=change.applied_to(level), given=given_by_slide(change))
+    if not (change.hidden or mentions):
+        return base
+    withheld = base.withheld | change.hidden
+    return attrs.evolve(base, withheld=withheld, mentions=base.mentions | mentions)
+
+
+def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:
+    """Return the secrecy of a story beside a run. It has no question, but hides what the author hides."""
+    shown = home.details if details is None else details
+    return Secrecy(details=shown, withheld=home.withheld, precedes_terms=home.precedes_terms)
