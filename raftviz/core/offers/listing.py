@@ -155,8 +155,9 @@ def timer_offer(moment: Moment, server: int) -> Offer:
         return moves.move_offer(moment, "timeout", "Time out", acts.Elect(server))
     if is_leader and has_roles:
         names = "timeout", "Heartbeat", f"Send the heartbeats of {moment.naming.name(server)}"
-        is_known = secrecy.shows("heartbeats") and not secrecy.precedes_terms
-        return offer_of(moment, names, acts.Timeout(server), has_button=is_known)
+        return offer_of(
+            moment, names, acts.Timeout(server), has_button=secrecy.shows_heartbeat_button
+        )
     configuration = moment.history.cluster.configuration_of(host.server)
     may_start = configuration.has_vote(server) or (
         known_cluster(moment, server).rules.may_start_election(host.server, configuration)

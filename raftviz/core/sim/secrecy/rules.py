@@ -140,6 +140,21 @@ class Secrecy:
         return "terms" in self.details and not self.precedes_terms
 
     @property
+    def shows_elections(self) -> bool:
+        """Whether cards tell the votes of an election."""
+        return "votes" in self.details and self.phase < _DECIDING
+
+    @property
+    def shows_leader_names(self) -> bool:
+        """Whether the slider and tooltips say who has led a term."""
+        return "roles" in self.details and self.phase < _ASKED
+
+    @property
+    def shows_heartbeat_button(self) -> bool:
+        """Whether a leader has a button that sends its heartbeats."""
+        return "heartbeats" in self.details and not self.precedes_terms
+
+    @property
     def shows_commits(self) -> bool:
         """Whether the committed log of the cluster is shown."""
         return "commits" in self.details and self.phase < _DECIDING

@@ -68,7 +68,7 @@ class TermSpan:
 
     def wordings(self, moment: Moment) -> tuple[str, ...]:
         """Return who leads the term, longest wording first, unless ``moment`` hides this."""
-        if not self.term or moment.secrecy.hides_marks or not moment.secrecy.shows("roles"):
+        if not self.term or not moment.secrecy.shows_leader_names:
             return ()
         if self.leaders:
             names = moment.naming.names(self.leaders)

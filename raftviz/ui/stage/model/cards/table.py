@@ -459,7 +459,7 @@ def durable_index(host: Host) -> int:
 def election_of(state: StageState, subject: SentenceSubject) -> ShownElection | None:
     """Return the election whose votes the cards tell, or None."""
     moment = state.moment
-    if "votes" not in state.details or moment.secrecy.hides_cluster:
+    if not moment.secrecy.shows_elections:
         return None
     if state.is_whiteboard:
         return state.whiteboard_election

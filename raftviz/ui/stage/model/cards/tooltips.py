@@ -63,7 +63,7 @@ def copies_words(state: StageState, index: int, leader: int = 0) -> list[str]:
 def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     naming, index, server = state.moment.naming, entry.index, host.server
     lines: list[Text] = []
-    names_leader = "roles" in state.details and not state.moment.secrecy.hides_explanations
+    names_leader = state.moment.secrecy.shows_leader_names
     first = state.moment.committed.first_entry_at(index) if "commits" in state.details else None
     if first and first.term and _has_rival(shown_log(host), first):
         other = entry_words(first, naming)
