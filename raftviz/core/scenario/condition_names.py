@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.client_operations import ResponseReader
+from raftviz.core.properties.former_losses import FormerView, was_ticket_lost
 from raftviz.core.properties.losses import is_ticket_lost
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.scenario.value_types import (
@@ -99,7 +100,8 @@ def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
 def _is_ticket_lost(scene: StateView) -> bool:
     checker, (branch, count) = scene.watcher, scene.place
     violations = checker.violations_at(branch, count) if isinstance(checker, Checker) else []
-    return is_ticket_lost(Moment(scene.history, branch, count, scene.time_us), violations)
+    is_lost = was_ticket_lost if isinstance(scene, FormerView) else is_ticket_lost
+    return is_lost(Moment(scene.history, branch, count, scene.time_us), violations)
 
 
 def is_violated(scene: StateView, name: Value) -> Value:

@@ -7,8 +7,10 @@ from functools import lru_cache
 
 import attrs
 
+from raftviz.core.properties.former_losses import FormerView
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor, free_name
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
@@ -254,14 +256,24 @@ def _begin(run: LessonRun, number: float) -> None:
         run.begin(int(number))
 
 
+class _FormerStateCursor(StateCursor, FormerView):
+    """A state whose conditions mean what they meant in earlier releases."""
+
+
+def _observe(run: LessonRun, move: LessonMove) -> None:
+    if not 0 <= move.value <= move.last <= move.events:
+        raise ReplayError("a move observes events that have not happened")
+    if not run.observer.observe_states(int(move.value), move.last):
+        # This move was stored because it changed the progress, so an earlier release has judged it.
+        run.observer.observe_states(int(move.value), move.last, _FormerStateCursor)
+
+
 def change_progress(run: LessonRun, move: LessonMove) -> None:
     """Perform a move in a run that is at the position of the move."""
     if move.kind == "next":
         _begin(run, move.value)
     elif move.kind == "observe":
-        if not 0 <= move.value <= move.last <= move.events:
-            raise ReplayError("a move observes events that have not happened")
-        run.observer.observe_states(int(move.value), move.last)
+        _observe(run, move)
     elif move.kind == "reveal":
         run.questions.show_answer()
     elif move.kind == "play":

@@ -78,11 +78,11 @@ class StepObserver:
         """The number of events on the displayed branch before the student's part of the step."""
         return shared_events(self._progress.current.student_start, self._session.branch)
 
-    def observe_states(self, first: int, last: int) -> bool:
+    def observe_states(self, first: int, last: int, view: type[StateCursor] = StateCursor) -> bool:
         """Check the tasks in the states after ``first`` to ``last`` events. Return whether any has changed."""
         session, step, at = self._session, self._progress.current, self._session.cursor
         changed = self._rules is not None and self._reopen_tasks()
-        scenes = StateCursor(session.history, session.branch, first, self._since, session.checker)
+        scenes = view(session.history, session.branch, first, self._since, session.checker)
         for number in range(first, last + 1):
             changed |= self._observe_state(scenes.at(number))
             if session.count != at.count and session.is_on_whiteboard:
