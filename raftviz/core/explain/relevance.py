@@ -1,11 +1,11 @@
-"""Decides whether votes and lists of members still matter at a moment. Otherwise the stage omits them."""
+"""Decides whether elections and lists of members still matter at a moment. Otherwise the stage omits them."""
 
 from collections.abc import Mapping
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.server import Candidate, Follower, Leader
+from raftviz.raft.server import Follower, Leader
 
 
 def has_had_leader(moment: Moment, hosts: Mapping[int, Host], term: int) -> bool:
@@ -13,15 +13,6 @@ def has_had_leader(moment: Moment, hosts: Mapping[int, Host], term: int) -> bool
     return moment.branch.has_had_leader(term, moment.count) or any(
         server.log.last_term == term
         or (server.current_term == term and (server.leader_id or type(server.role) is Leader))
-        for server in (host.server for host in hosts.values())
-    )
-
-
-def is_contested(hosts: Mapping[int, Host], term: int) -> bool:
-    """Return whether a server asks for votes in a term, or can still do so."""
-    return any(
-        server.current_term < term
-        or (server.current_term == term and type(server.role) is Candidate)
         for server in (host.server for host in hosts.values())
     )
 

@@ -15,7 +15,7 @@ def seen_server_text(moment: Moment, number: int) -> str:
     if not host.unknown:
         word = role_in_cluster(server, moment.history.settings.configuration)
         lines = [f"{name} (you), {word}, term {server.current_term}"]
-        if not moment.secrecy.shown_details.isdisjoint(("votes", "voted_for")):
+        if moment.secrecy.shows_votes:
             vote = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "not voted"
             lines.append(f"You have {vote} in this term.")
             lines += [

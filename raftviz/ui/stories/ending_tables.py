@@ -12,7 +12,6 @@ from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import machine_view
 from raftviz.ui.stage.model.cards.table import LogsTable
-from raftviz.ui.stage.model.detail_words import vote_words
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stories.session import ContinuationSession
 
@@ -41,8 +40,6 @@ def ending_tables(
 def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable]:
     """Return the pictures of a run with a harm and of a correct run. Their lines replace the notes of the rows."""
     left, right = still_table(harmed), still_table(correct)
-    if any(row.head.vote for row in (*left.rows, *right.rows)):
-        left, right = _with_votes(left, harmed), _with_votes(right, correct)
     return [
         attrs.evolve(table, rows=tuple(replace(row, note=None) for row in table.rows))
         for table in _with_same_values(left, right, correct)
@@ -79,17 +76,6 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
         )
         for table in (yours, rafts)
     ]
-
-
-def _with_votes(table: LogsTable, run: HistoryCursor) -> LogsTable:
-    """Return a table with all votes, including those of elections that are over."""
-    state = stage_state(run.moment)
-    votes = {
-        server: vote_words(state.moment, host, state.details)
-        for server, host in state.cluster.hosts.items()
-    }
-    rows = (replace(row, head=replace(row.head, vote=votes[row.server])) for row in table.rows)
-    return attrs.evolve(table, rows=tuple(rows))
 
 
 def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) -> list[LogsTable]:

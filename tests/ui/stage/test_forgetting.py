@@ -77,13 +77,11 @@ def test_a_used_stage_has_only_the_texts_of_a_fresh_cluster_with_the_same_log():
     assert [sign.client.name for sign in ring(used).clients] == ["Kim"]
 
 
-@pytest.mark.parametrize(
-    "words", ["voted S2", "members: S1", "applied up to", "skipped", "Kim's request 1"]
-)
+@pytest.mark.parametrize("words", ["members: S1", "applied up to", "skipped", "Kim's request 1"])
 def test_a_forgotten_detail_returns_at_full_detail_or_if_an_author_quotes_it(words):
     secrecies = Secrecy(), Secrecy(details=LEVELS[-1]), Secrecy(mentions=frozenset({words}))
     rows = [table_at(after(*USED, secrecy=secrecy)).rows[1] for secrecy in secrecies]
-    lines = [" ".join((row.head.vote, *row.facts, *row.machine_facts)) for row in rows]
+    lines = [" ".join((*row.facts, *row.machine_facts)) for row in rows]
     assert [words in line for line in lines] == [False, True, True]
 
 
@@ -102,10 +100,10 @@ def test_only_a_waiting_client_has_a_line():
     assert [link.source for link in picture.links if link.kind == "contact"] == [-2]
 
 
-def test_votes_stay_forgotten_if_their_leader_leaves_no_trace():
+def test_a_vote_stays_after_a_win_and_a_crash():
     world = world_after("cluster 3 no_op=off; timeout S1; until leader == S1; crash S1")
     votes = [table_at(moment).rows[0].head.vote for moment in moments(world)[-3:]]
-    assert votes == ["voted S1", "", ""]
+    assert votes == ["voted S1"] * 3
 
 
 def test_the_reasons_for_votes_end_with_the_election():
@@ -114,7 +112,7 @@ def test_the_reasons_for_votes_end_with_the_election():
     assert [any(row.note for row in table.rows[1:]) for table in tables] == [True, False]
 
 
-def test_a_question_keeps_the_votes_for_which_a_server_can_still_ask():
+def test_a_question_keeps_the_votes():
     moment = after("cluster 3; partition S3; timeout S1; run 80ms", secrecy=OPEN_QUESTION)
     assert table_at(moment).rows[1].head.vote == "voted S1"
 

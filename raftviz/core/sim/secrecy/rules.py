@@ -52,6 +52,7 @@ class Secrecy:
     details: Details = USUAL_DETAILS
     given: Details = frozenset()
     withheld: Details = frozenset()
+    withheld_by_step: Details = frozenset()
     mentions: frozenset[str] = frozenset()
     """What an author's pointers quote, the questions of a step, and the sentences of a slide."""
 
@@ -143,6 +144,18 @@ class Secrecy:
     def shows_elections(self) -> bool:
         """Whether cards tell the votes of an election."""
         return "votes" in self.details and self.phase < _DECIDING
+
+    @property
+    def shows_votes(self) -> bool:
+        """Whether each card shows the vote that its server has. A deciding server needs its own."""
+        is_allowed = "voted_for" not in self.withheld or self.phase is _DECIDING
+        return "voted_for" in self.details or ("votes" in self.details and is_allowed)
+
+    @property
+    def question_hides_votes(self) -> bool:
+        """Whether cards lack their votes because of a question, and not because elections are no topic."""
+        is_topic = "votes" in self.details or "votes" in self.withheld_by_step
+        return self.hides_conclusions and is_topic and not self.shows_votes
 
     @property
     def shows_leader_names(self) -> bool:

@@ -17,6 +17,7 @@ def of_step(
     hides_clients: bool,
     hides_responses: bool,
     hides_cards: bool,
+    withheld_by_step: Details = frozenset(),
 ) -> Secrecy:
     """Return the secrecy of a lesson's step. If it hides terms, they are not taught yet."""
     secrecy = Secrecy(
@@ -24,6 +25,7 @@ def of_step(
         details=change.applied_to(level),
         given=given,
         withheld=change.hidden,
+        withheld_by_step=withheld_by_step,
         precedes_terms="terms" in change.hidden,
         mentions=mentions,
         unmarked_servers=unmarked_servers,

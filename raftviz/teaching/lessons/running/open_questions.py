@@ -87,8 +87,8 @@ def secrecy_of(
     # A step can also hide what would answer a later question, or what students have not learned yet.
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
-    hides_commits = any("commits" in directive.details.hidden for directive in directives)
-    if hides_commits and hides_conclusions and progress.answers and not questions:
+    hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
+    if "commits" in hidden and hides_conclusions and progress.answers and not questions:
         # The step has hidden the commits for its questions, so the picture now shows the answer.
         change, hides_conclusions = change.then(DetailChange(frozenset({"commits"}))), False
     hides_clients = bool(questions) and hides_conclusions and "commits" in change.hidden
@@ -109,6 +109,7 @@ def secrecy_of(
         given=given.union(*(directive.details.shown for directive in directives)),
         mentions=progress.step.mentions,
         unmarked_servers=frozenset[int]().union(*choices),
+        withheld_by_step=hidden,
         hides_clients=hides_clients,
         hides_responses=hides_clients and not _needs_messages(progress, servers),
         hides_cards=bool(questions) and any(directive.hides_cards for directive in directives),

@@ -7,6 +7,8 @@ wrote ends in an ellipsis.
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 
+from msgspec.structs import replace
+
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -21,11 +23,14 @@ from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.grid import TEXT_LINE
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineLook, NoteLook
+from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip
 from raftviz.ui.stage.model.cards.storage import StorageFact
 
 _SEPARATOR = " · "
+
+_NAME_SIZE = 1.3
 
 _SEAT_HEIGHT, _CHIP_LINE, _CHIP_GAP = 2.3, 1.45, 0.2
 """In a state machine: the least heights of a seat with two lines and of a row of values, and the gap between values.
@@ -58,18 +63,17 @@ def draw_border(look: CardLook, box: Box, theme: Theme) -> Drawing:
 
 def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw the name and the role, and below them the term and the vote. A low card has only one line."""
-    head, size, large = look.head, look.size, round(1.3 * look.size)
+    head, size, large = look.head, look.size, round(_NAME_SIZE * look.size)
     ink = theme.muted if head.is_crashed else theme.text
     line, label, roles = box, head.label, [head.role]
     if head.stored and box.h >= 2.35 * size:
         line = box._replace(h=0.54 * box.h)
         lower = box._replace(y=box.y + line.h, h=box.h - line.h)
-        needed = typeface.width(head.name, large, bold=True) + 0.8 * size
-        needed += typeface.width(head.role, size, bold=head.is_leader)
-        if label and needed + typeface.width(label, size, bold=True) > box.w:
-            yield (words := typeface.in_box(label, lower, size, theme.accent, bold=True, align=-1))
-            wide, label = words.width + 0.4 * size, ""
-            lower = lower._replace(x=lower.x + wide, w=lower.w - wide)
+        if wide := _lower_label_width(head, size, box.w, typeface):
+            yield typeface.in_box(label, lower, size, theme.accent, bold=True, align=-1)
+            lower, label = lower._replace(x=lower.x + wide, w=lower.w - wide), ""
+        if not all(_fits_vote(other, size, box.w, typeface) for other in (head, *look.crowded)):
+            head = replace(head, vote="")
         stored = first_fitting(head.stored_wordings, size, lower.w, typeface)
         yield typeface.in_box(stored, lower, size, theme.muted, align=-1)
     elif head.term_text:
@@ -86,6 +90,21 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     if role := first_fitting(roles, size, right - x, typeface, bold=head.is_leader):
         room = line._replace(x=x, w=right - x)
         yield typeface.in_box(role, room, size, ink, bold=head.is_leader, align=-1)
+
+
+def _lower_label_width(head: RowHead, size: int, width: float, typeface: Typeface) -> float:
+    """Return the width that a label takes before the term, or 0 if it fits beside the name."""
+    if not head.label:
+        return 0
+    label = typeface.width(head.label, size, bold=True)
+    name = typeface.width(head.name, round(_NAME_SIZE * size), bold=True)
+    role = typeface.width(head.role, size, bold=head.is_leader)
+    return label + 0.4 * size if name + label + role + 0.8 * size > width else 0
+
+
+def _fits_vote(head: RowHead, size: int, width: float, typeface: Typeface) -> bool:
+    free = width - _lower_label_width(head, size, width, typeface)
+    return typeface.width(head.stored_wordings[-1], size) <= free
 
 
 def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

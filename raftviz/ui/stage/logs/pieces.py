@@ -42,10 +42,14 @@ SUBJECT, SELECTION = OutlineLook("text"), OutlineLook("accent")
 
 
 class HeadLook(msgspec.Struct, frozen=True, gc=False):
-    """The beginning of a row. ``size`` is that of its smallest text."""
+    """The beginning of a row. ``size`` is that of its smallest text.
+
+    If one of the table's ``crowded`` heads has no room for its vote, no card shows a vote.
+    """
 
     head: RowHead
     size: int
+    crowded: tuple[RowHead, ...] = ()
 
 
 class CardLook(msgspec.Struct, frozen=True, gc=False):

@@ -5,6 +5,7 @@ one need not be arranged again. Nothing moves: a tile is in its row exactly whil
 """
 
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from itertools import chain, product
 
 import msgspec
@@ -31,6 +32,7 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
+from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 _KNOWN = TileLook(0, has_term=False, commit="known")
@@ -86,10 +88,11 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     fullest = table.fullest_machine
     if fullest and not fullest.values[0].seat:
         fullest = None
+    crowded = tuple([row.head for row in table.rows if _is_crowded(row.head, shape.small, box.w)])
     for at in places.visible:
         row = table.rows[at]
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
-        frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small), box)]
+        frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small, crowded), box)]
         if row.machine and grid.machine:
             ahead = fullest if row.machine.count > 1 and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
@@ -105,6 +108,12 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     badge = None if room.has_ring else bug_badge(table, grid)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
+
+
+@lru_cache(maxsize=256)
+def _is_crowded(head: RowHead, size: int, width: float) -> bool:
+    """Return whether a head may lack the room for its vote. Only the typeface can tell exactly."""
+    return bool(head.vote and (head.label or text_width(head.stored_wordings[-1], size) > width))
 
 
 def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:

@@ -1,6 +1,7 @@
 """The tally of a server that waits for a majority: who has agreed, and how many slots are still empty.
 
-A tally promises that the server acts when it is full. So only a plain count has one.
+A tally promises that the server acts when it is full. So only a plain count has one, or a count
+that differs from it only by accepting a repeated vote.
 """
 
 from bisect import bisect_left
@@ -12,13 +13,15 @@ from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.decisions.decision import COMMIT
 from raftviz.core.sim.details import Detail
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.moment_counts import counts_at, event_counts
+from raftviz.core.sim.moment_counts import counts_at, event_counts, has_own_rule, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, known_responses
 from raftviz.core.sim.secrecy.viewpoint import has_confirmed
 from raftviz.raft.extensions.reasons import ANSWER_READS, COUNT_PRE_VOTE
 from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION
+from raftviz.raft.rules import RULES
 from raftviz.raft.server import Follower, Leader
 from raftviz.system.plurals import counted
 
@@ -44,7 +47,7 @@ class TallyRow(NamedTuple):
 
 
 class Tally(NamedTuple):
-    """What a server counts. If a question ``hides_need``, the rows have no empty slots."""
+    """What a server counts. If a question ``hides_need``, it has no empty slots, and says “so far”."""
 
     server: int
     label: str
@@ -53,9 +56,16 @@ class Tally(NamedTuple):
     entry_index: int = 0
 
     @property
+    def title(self) -> str:
+        """The label as it is shown. Without “so far”, a tally that hides its need would look full."""
+        if not self.hides_need:
+            return self.label
+        return "confirmed so far" if self.label == LABELS[Counted.READ] else f"{self.label} so far"
+
+    @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
-        return f"{self.label} confirmed by" if self.entry_index else self.label
+        return f"{self.title} confirmed by" if self.entry_index else self.title
 
     @property
     def words(self) -> str:
@@ -64,8 +74,8 @@ class Tally(NamedTuple):
         for label, names, empty in self.rows:
             need = counted(empty, "empty slot") if empty else "full"
             slots = ", ".join(names if self.hides_need else (*names, need)) or "none"
-            rows.append(slots if label == self.label else f"{label}: {slots}")
-        return f"Tally “{self.label}”: {'; '.join(rows)}"
+            rows.append(slots if label == self.title else f"{label}: {slots}")
+        return f"Tally “{self.title}”: {'; '.join(rows)}"
 
 
 def label_of(count: QuorumCount) -> str:
@@ -94,7 +104,16 @@ def _has_tally(moment: Moment, host: Host, count: QuorumCount) -> bool:
     if secrecy.viewpoint and secrecy.viewpoint.decision == COMMIT and count.what is Counted.READ:
         return False
     needs_others = count.voters != (host.id,) and any(group.needed for group in count.groups)
-    return count.is_plain and needs_others and secrecy.shows(_DETAILS[count.what])
+    has_slots = count.is_plain or _counts_repeats(moment, host, count)
+    return has_slots and needs_others and secrecy.shows(_DETAILS[count.what])
+
+
+def _counts_repeats(moment: Moment, host: Host, count: QuorumCount) -> bool:
+    """Return whether a candidate is known to count responses instead of voters. Only past events name them."""
+    if count.what is not Counted.VOTES or count.is_changed or moment.secrecy.hides_cluster:
+        return False
+    rules = known_cluster(moment, host.id).rules
+    return rules.add_vote is not RULES.add_vote and not has_own_rule(moment, count.what)
 
 
 def _awaited(moment: Moment, host: Host) -> QuorumCount | None:
@@ -159,22 +178,31 @@ def _is_verdict(moment: Moment, server: int) -> bool:
 
 
 def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
-    label = label_of(count)
     hides_need = moment.secrecy.hides_conclusions and not _is_verdict(moment, host.id)
     others = [server for server in count.agreed if server != host.id]
     if len(others) > 1 and len(count.voters) <= MOST_NAMED:
         others.sort(key=partial(_age_of_response, moment, host.id, count, end), reverse=True)
     arriving = _arriving_copies(moment, count)
-    rows, titles = [], ("old", "new") if count.members.outgoing else (label,)
+    senders = {host.id: host.id} | {at: _sender(moment, host.id, count, end, at) for at in others}
+    index = count.number if count.what is Counted.COPIES else 0
+    tally = Tally(host.id, label_of(count), (), hides_need, index)
+    rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
-        names = tuple([moment.naming.name(at) for at in (host.id, *others) if at in group.agreed])
+        names = tuple([moment.naming.name(senders[at]) for at in senders if at in group.agreed])
         if hides_need:
             names += tuple([moment.naming.name(at) for at in arriving if at in group.voters])
             rows.append(TallyRow(title, names, 0))
         else:
             rows.append(TallyRow(title, names[: group.needed], group.missing or 0))
-    index = count.number if count.what is Counted.COPIES else 0
-    return Tally(host.id, label, tuple(rows), hides_need, index)
+    return tally._replace(rows=tuple(rows))
+
+
+def _sender(moment: Moment, server: int, count: QuorumCount, end: int, voter: int) -> int:
+    """Return whose response was counted for a voter. A bug stores a repeated vote under another name."""
+    if count.is_plain or not moment.count:
+        return voter
+    event = moment.branch[end - _age_of_response(moment, server, count, end, voter)].event
+    return event.flight.source if isinstance(event, Delivered) else voter
 
 
 def _arriving_copies(moment: Moment, count: QuorumCount) -> list[int]:

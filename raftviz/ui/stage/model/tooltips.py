@@ -30,7 +30,6 @@ from raftviz.raft.sentences import Phrase, Text, as_phrase, joined, say
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words, named_command
 from raftviz.system.plurals import counted
-from raftviz.ui.stage.model.cards.heads import shown_vote
 from raftviz.ui.stage.model.cards.known_commits import known_commit
 from raftviz.ui.stage.model.cards.waits import shows_saving
 from raftviz.ui.stage.model.state import StageState
@@ -161,10 +160,7 @@ def _stored_values(state: StageState, host: Host) -> Iterator[Text]:
         yield f"log up to entry {server.log.last_index}"
     if known_commit(state, host) is not None:
         yield f"commitIndex {server.commit_index}"
-    has_votes = not state.details.isdisjoint(("votes", "voted_for"))
-    if not state.moment.secrecy.may_add("voted_for"):
-        has_votes = bool(shown_vote(state, host))
-    if has_votes and "voted_for" not in unknown:
+    if state.moment.secrecy.shows_votes and "voted_for" not in unknown:
         voted = "voted for {candidate}" if server.voted_for else "has not voted"
         yield say(
             voted + "[ in this <term>]", candidate=state.moment.naming.mention(server.voted_for)

@@ -78,9 +78,10 @@ def _forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
         if are_short and (has_room or tally.hides_need):
             yield form
         yield form._replace(has_names=False)
-        if form.heading_width:
+        if form.heading_width and not tally.hides_need:
             yield form._replace(has_names=False, heading_width=0)
-    yield form._replace(has_names=False, label_width=0, heading_width=0)
+    if not tally.hides_need:  # Without “so far”, its dots would look like a full tally.
+        yield form._replace(has_names=False, label_width=0, heading_width=0)
 
 
 @lru_cache(maxsize=16)

@@ -39,7 +39,7 @@ role:candidate | Candidate | A server that asks for votes. Its disc is pale, and
 tally | Tally | A server waits for a majority: for votes, for copies of an entry such as #7, or to know that
     it is still the leader. The tally has one slot for each server that is needed, and a slot fills when the
     response arrives. In joint consensus, one row counts among the old members, and one among the new.
-    A question hides the empty slots.
+    A question hides the empty slots, and the tally then says “so far”.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
     an election. The other servers have not voted yet.

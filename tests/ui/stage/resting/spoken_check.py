@@ -9,7 +9,7 @@ _WORDS = {
     "other_servers": r"\bS[2-9]\b|\d servers",
     "roles": r"leader|follower|candidate",
     "terms": r"term\b",
-    "votes": r"\bvoted\b|Tally “votes”",
+    "votes": r"\bvoted\b|Tally “votes",
     "commits": r"\bcommitted\b|(can|cannot) commit",
     "commit_index": r"commit ?Index|lastApplied|know about the commit",
     "indexes": r"nextIndex|stores for",

@@ -75,7 +75,6 @@ def test_a_tally_has_a_slot_for_each_needed_server(script, words):
     "script",
     [
         OLD,
-        with_variant(ASKS, "votes_counted_not_set"),
         "cluster 1; timeout S1",
         f"{ASKS}; crash S1",
         f"cluster 3; {LED}",
@@ -85,8 +84,31 @@ def test_only_a_server_that_waits_for_a_plain_count_has_a_tally(script):
     assert words_after(script) == []
 
 
+@pytest.mark.parametrize(
+    ("voters", "slots"),
+    [
+        ("2", "S2, 1 empty slot"),
+        ("22", "S2, S2, full"),
+        ("23", "S2, S3, full"),
+        ("5", "S5, 1 empty slot"),
+    ],
+)
+def test_a_vote_that_counts_twice_fills_two_slots(voters, slots):
+    script = with_variant(ASKS.replace("5", "7"), "votes_counted_not_set")
+    script += "".join(f"; reach S1 -> S{voter}" for voter in voters)
+    assert words_after(script) == [f"“votes”: S1, S2, {slots}"]
+
+
+@pytest.mark.parametrize("script", [ASKS, WROTE, READS, JOINT, ASKS.replace("5", "9")])
+def test_a_tally_without_its_empty_slots_is_only_drawn_with_the_words_so_far(script):
+    moment = attrs.evolve(now(run_of(script)), secrecy=Secrecy().before_answer)
+    for size in RING, SMALL_RING:
+        signs = ring_at(moment, size).tallies
+        assert sum("so far" in str(it.key) for it, _, _ in shapes.tallies(signs)) == len(signs)
+
+
 def test_a_question_shows_who_has_agreed_but_no_empty_slots():
-    assert words_after(ASKS, secrecy=OPEN_QUESTION) == ["“votes”: S1, S2"]
+    assert words_after(ASKS, secrecy=OPEN_QUESTION) == ["“votes so far”: S1, S2"]
 
 
 @pytest.mark.parametrize(
@@ -98,7 +120,7 @@ def test_a_hidden_detail_has_no_tally(script, detail):
 
 def test_a_deciding_server_sees_only_its_own_tally():
     secrecy = Secrecy().seen_from(Viewpoint(4, 0))
-    assert words_after(f"{ASKS}; elect S4 with S5", secrecy=secrecy) == ["“votes”: S4, S5"]
+    assert words_after(f"{ASKS}; elect S4 with S5", secrecy=secrecy) == ["“votes so far”: S4, S5"]
 
 
 @pytest.mark.slow

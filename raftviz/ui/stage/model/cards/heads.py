@@ -2,12 +2,13 @@
 
 import msgspec
 
-from raftviz.core.explain.relevance import has_had_leader, is_contested
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.secrecy.viewpoint import asked_flight, named_index
-from raftviz.raft.messages import InstallSnapshotRequest
-from raftviz.ui.stage.model.detail_words import vote_words
+from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
 from raftviz.ui.stage.model.state import StageState
+
+HIDDEN_VOTE = "vote hidden"
 
 
 class RowHead(msgspec.Struct, frozen=True, gc=False):
@@ -34,11 +35,11 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def stored_wordings(self) -> tuple[str, ...]:
-        """The term and the vote, and then shorter wordings."""
+        """The term and the vote, and then a shorter wording of both."""
         if not self.term_text:
             return (self.vote,)
         term, vote = self.term_text, self.vote and f" · {self.vote}"
-        return f"term {term}{vote}", f"t{term}{vote}", f"term {term}", f"t{term}"
+        return f"term {term}{vote}", f"t{term}{vote}"
 
 
 def head_of(state: StageState, host: Host) -> RowHead:
@@ -54,7 +55,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         shown.word or (shown.role if "roles" in state.details else ""),
         0 if shown.term_text == "?" else shown.term,
         shown.term_text,
-        shown_vote(state, host),
+        _vote_words(moment, host),
         ", ".join(filter(None, (you, shown.label))),
         host.status is CRASHED,
         host.id in state.harm.servers,
@@ -75,20 +76,14 @@ def _seen_head(state: StageState, host: Host) -> RowHead:
     return RowHead("The request", "", term, str(term), f"from {name}")
 
 
-def shown_vote(state: StageState, host: Host) -> str:
-    """Return the vote of a server, unless its term has had a leader and nothing refers to the vote."""
-    vote, secrecy = vote_words(state.moment, host, state.details), state.moment.secrecy
-    if not vote:
-        return ""
-    hosts, term = state.cluster.hosts, state.servers[host.id - 1].term
-    recording = state.moment.history.recording
-    is_needed = (
-        "voted_for" in state.details
-        or secrecy.hides_cluster
-        or state.moment.staging.own_server
-        or (recording and recording.own_server)
-        or state.harm.servers
-        or (secrecy.hides_conclusions and is_contested(hosts, term))
-        or state.kept.has(("vote", host.id))
-    )
-    return vote if is_needed or not has_had_leader(state.moment, hosts, term) else ""
+def _vote_words(moment: Moment, host: Host) -> str:
+    """Return the vote that a server has. A crashed server has the vote on its disk."""
+    if not moment.secrecy.shows_votes:
+        return HIDDEN_VOTE if moment.secrecy.question_hides_votes else ""
+    is_on_disk = host.status is CRASHED and "durable" not in host.unknown
+    if "voted_for" in host.unknown and not is_on_disk:
+        return "vote ?"
+    if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
+        return f"voted {moment.naming.name(candidate)}"
+    asked = asked_flight(moment)
+    return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""

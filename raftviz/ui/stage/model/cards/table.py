@@ -24,7 +24,6 @@ from raftviz.core.explain.member_changes import (
 )
 from raftviz.core.explain.moves.election import ShownElection, clock_election
 from raftviz.core.explain.receipts import Receipt, receipts_at, with_torn_tickets
-from raftviz.core.explain.relevance import has_had_leader, is_contested
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.session.moves import last_move, rests
@@ -238,19 +237,15 @@ class RowBuilder:
             self._shared, self._last = shared, {}
         clients = [client.id for client in state.clients if not client.is_idle]
         committed = moment.committed
-        terms = {shown.term for shown in state.servers}
-        votes = {
-            term: (has_had_leader(moment, hosts, term), is_contested(hosts, term)) for term in terms
-        }
         for (server, host), shown in zip(hosts.items(), state.servers, strict=True):
             lines, indexes = news.get(server, ()), pointers.get(server, ())
             incoming, last = incoming_snapshot(state, host), self._last.get(server)
-            vote, tally = votes[shown.term], state.named_tallies.get(server)
+            tally = state.named_tallies.get(server)
             is_ahead = host.server.last_applied > committed.last_index
             uses_commits = is_ahead or type(host.server.role) is Leader
             commits = uses_commits and [known for _, known in committed.logs]
             lagging = lagging_learners(state, host.server)
-            basis = shown, lines, indexes, incoming, commits, clients, vote, tally, lagging
+            basis = shown, lines, indexes, incoming, commits, clients, tally, lagging
             if last is None or last[0] is not host or last[1] != basis:
                 skipped = shown_skips(state, host)
                 body = _body(state, host, known_commit(state, host))
