@@ -18,6 +18,7 @@ from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
+from raftviz.teaching.lessons.model.need_words import NEED_WORDS
 from tests.guides.limits import LIMITS, limit_value
 
 GUIDES = Path(__file__).parents[2] / "assets" / "guides"
@@ -102,6 +103,17 @@ def table(name: str) -> str:
                     (code(key), prose(field.about))
                     for key, field in SERVER_FIELDS.items()
                     if field.about
+                ],
+            ),
+            "Words that change the picture": (
+                "words, place, effect",
+                [
+                    (
+                        prose(row.words),
+                        ", ".join(str(place.name).lower() for place in row.places),
+                        row.effect,
+                    )
+                    for row in NEED_WORDS
                 ],
             ),
             "Panels": (

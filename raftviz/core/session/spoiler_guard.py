@@ -5,6 +5,7 @@ from collections.abc import Callable
 import attrs
 
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
+from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
 from raftviz.core.sim.secrecy.sources import given_by_slide, of_slide
 from raftviz.core.sim.staging import UNSTAGED, Staging
@@ -23,8 +24,8 @@ class SpoilerGuard:
     level: Details = USUAL_DETAILS
     """The level of detail that the user has chosen."""
     of_slide: DetailChange = NO_CHANGE
-    mentions: frozenset[str] = frozenset()
-    """What a slide adds to ``Secrecy.mentions``."""
+    needs: Needs = NO_NEEDS
+    """What a slide adds to ``Secrecy.needs``."""
     viewpoint: Viewpoint | None = None
     """The open decision, unless it belongs to a lesson."""
     decided_count: int = 0
@@ -52,7 +53,7 @@ class SpoilerGuard:
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
         step = self.of_lesson() if self.of_lesson else None
-        secrecy = of_slide(self.level, self.of_slide, self.mentions, step)
+        secrecy = of_slide(self.level, self.of_slide, self.needs, step)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)
         if self.is_slide and not secrecy.hides_later_events:

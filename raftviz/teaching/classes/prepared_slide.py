@@ -12,6 +12,7 @@ from raftviz.core.session.selection import Picked, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.needs import Need, Needs
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.moments import SPEEDS, ShownMoment
@@ -21,7 +22,10 @@ from raftviz.teaching.classes.story_steps import STEP_NAME
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.model.mentions import mentions_in, quoted_words
+from raftviz.teaching.lessons.model.need_words import (
+    needs_of_block,
+    needs_of_sentence,
+)
 from raftviz.teaching.lessons.model.pointing import without_answers
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState
@@ -87,10 +91,17 @@ class PreparedSlide:
     """A separate run of the slide's lesson. It finds later stops while the class sees an earlier one."""
 
     def __attrs_post_init__(self) -> None:
-        sentences = [*self.choices.sentences.values()]
+        guard, names = self.session.spoilers, self.session.moment.naming.clients.values()
+        for sentence in self.choices.sentences.values():
+            guard.needs |= needs_of_sentence(sentence, names)
         if self.moment and self.moment.prediction:
-            sentences += mentions_in([self.moment.prediction.question])
-        self.session.spoilers.mentions |= {*sentences, *quoted_words("\n".join(sentences))}
+            guard.needs |= needs_of_block(self.moment.prediction.question, names)
+
+    def needs_at(self, stop: Stop) -> Needs:
+        """Return the needs of a stop's sentence. Without one, raftviz tells the event, and can name any client."""
+        if not stop.sentence:
+            return frozenset({Need("clients")})
+        return needs_of_sentence(stop.sentence, self.session.moment.naming.clients.values())
 
     def add(self, stops: Iterable[Stop]) -> None:
         """Append stops, with the teacher's choices."""
@@ -298,7 +309,7 @@ class PreparedSlide:
         )
         questions = tuple(filter(None, [prediction]))
         guard = self.session.spoilers
-        secrecy = of_slide(guard.level, guard.of_slide, guard.mentions)
+        secrecy = of_slide(guard.level, guard.of_slide, guard.needs)
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction, names))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)

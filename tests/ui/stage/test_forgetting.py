@@ -14,6 +14,9 @@ from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Log
 from raftviz.raft.server import Persistent
+from raftviz.teaching.lessons.model.need_words import (
+    needs_of_sentence,
+)
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
@@ -79,7 +82,11 @@ def test_a_used_stage_has_only_the_texts_of_a_fresh_cluster_with_the_same_log():
 
 @pytest.mark.parametrize("words", ["members: S1", "applied up to", "skipped", "Kim's request 1"])
 def test_a_forgotten_detail_returns_at_full_detail_or_if_an_author_quotes_it(words):
-    secrecies = Secrecy(), Secrecy(details=LEVELS[-1]), Secrecy(mentions=frozenset({words}))
+    secrecies = (
+        Secrecy(),
+        Secrecy(details=LEVELS[-1]),
+        Secrecy(needs=needs_of_sentence(f"[this](text:{words})")),
+    )
     rows = [table_at(after(*USED, secrecy=secrecy)).rows[1] for secrecy in secrecies]
     lines = [" ".join((*row.facts, *row.machine_facts)) for row in rows]
     assert [words in line for line in lines] == [False, True, True]

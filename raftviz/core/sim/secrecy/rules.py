@@ -9,6 +9,7 @@ from enum import IntEnum
 import attrs
 
 from raftviz.core.sim.details import FACT_DETAILS, LEVELS, USUAL_DETAILS, Detail, Details
+from raftviz.core.sim.needs import NO_NEEDS, NeedKind, Needs, spaced, subjects
 from raftviz.core.sim.units import NEVER
 
 UNNAMED_PROPERTY = "A guarantee"
@@ -53,8 +54,7 @@ class Secrecy:
     given: Details = frozenset()
     withheld: Details = frozenset()
     withheld_by_step: Details = frozenset()
-    mentions: frozenset[str] = frozenset()
-    """What an author's pointers quote, the questions of a step, and the sentences of a slide."""
+    needs: Needs = NO_NEEDS
 
     # The answers that need no rule.
     known_count: int = NEVER
@@ -125,6 +125,15 @@ class Secrecy:
     def features(self, detail: Detail) -> bool:
         """Return whether an author asks for a detail by name. It stays, because questions build on it."""
         return detail in self.given
+
+    def keeps(self, kind: NeedKind, label: str = "") -> bool:
+        """Return whether an author's text needs this kind of detail, or the one with this name or value."""
+        return (kind, label and spaced(label)) in self.needs if self.needs else False
+
+    @property
+    def quotes(self) -> list[str]:
+        """The labels that an author's pointers look for in the picture."""
+        return subjects(self.needs, "quote")
 
     def may_add(self, detail: Detail) -> bool:
         """Return whether a view may show a detail by itself, because no author hides it by name."""

@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
+from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase, Secrecy
 
 
@@ -12,7 +13,7 @@ def of_step(
     phase: Phase,
     *,
     given: Details,
-    mentions: frozenset[str],
+    needs: Needs,
     unmarked_servers: frozenset[int],
     hides_clients: bool,
     hides_responses: bool,
@@ -27,7 +28,7 @@ def of_step(
         withheld=change.hidden,
         withheld_by_step=withheld_by_step,
         precedes_terms="terms" in change.hidden,
-        mentions=mentions,
+        needs=needs,
         unmarked_servers=unmarked_servers,
         hides_clients=hides_clients,
         hides_responses=hides_responses,
@@ -44,17 +45,17 @@ def given_by_slide(change: DetailChange) -> Details:
 def of_slide(
     level: Details,
     change: DetailChange = NO_CHANGE,
-    mentions: frozenset[str] = frozenset(),
+    needs: Needs = NO_NEEDS,
     step: Secrecy | None = None,
 ) -> Secrecy:
     """Return the secrecy of a slide, which can show a ``step``. A free run is a slide that changes nothing."""
     if step is None and change is NO_CHANGE and level is USUAL_DETAILS:
         step = NO_SECRETS
     base = step or Secrecy(details=change.applied_to(level), given=given_by_slide(change))
-    if not (change.hidden or mentions):
+    if not (change.hidden or needs):
         return base
     withheld = base.withheld | change.hidden
-    return attrs.evolve(base, withheld=withheld, mentions=base.mentions | mentions)
+    return attrs.evolve(base, withheld=withheld, needs=base.needs | needs)
 
 
 def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:

@@ -9,6 +9,7 @@ import attrs
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.sim.actions.action import MISHAP, READ
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
+from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import ServerLabels
 from raftviz.system.input_errors import did_you_mean
@@ -25,7 +26,9 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
-from raftviz.teaching.lessons.model.mentions import mentions_in
+from raftviz.teaching.lessons.model.need_words import (
+    needs_of_block,
+)
 from raftviz.teaching.lessons.model.passages import passages_in
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.tools.experiments.studies import SliderStudy
@@ -54,15 +57,21 @@ class LessonStep:
     former_ids: tuple[str, ...] = ()
     """The ids of removed steps that now lead to this step."""
     labels: ServerLabels = attrs.field(default=(), repr=False)
+    passengers: frozenset[str] = attrs.field(default=frozenset(), repr=False, eq=False)
 
     def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
         """Return the blocks of this type, in order."""
         return [block for block in self.blocks if isinstance(block, kind)]
 
     @cached_property
-    def mentions(self) -> frozenset[str]:
-        """The texts with which the step refers to the picture."""
-        return frozenset(mentions_in(self.blocks))
+    def block_needs(self) -> tuple[Needs, ...]:
+        """What the texts of each block need on the screen."""
+        return tuple(needs_of_block(block, self.passengers) for block in self.blocks)
+
+    @cached_property
+    def needs(self) -> Needs:
+        """What the texts of the whole step need on the screen."""
+        return NO_NEEDS.union(*self.block_needs)
 
     @cached_property
     def passages(self) -> tuple[range, ...]:

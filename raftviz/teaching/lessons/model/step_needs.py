@@ -3,15 +3,11 @@
 Challenges and bug hunts get all usual buttons that their rules allow.
 """
 
-import re
-from collections.abc import Iterable
-
-from raftviz.core.reference.panel_titles import panel_id
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import MISHAP, READ
-from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
-from raftviz.teaching.lessons.model.blocks import Block, Prose, Solution, Task, ViewDirective
+from raftviz.core.sim.needs import Need, subjects
+from raftviz.teaching.lessons.model.blocks import Solution, Task, ViewDirective
 from raftviz.teaching.lessons.model.lesson import ChallengeRules, Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import Question
 
@@ -20,22 +16,22 @@ _SETTINGS = (
     acts.SetElectionTimeout, acts.SetHeartbeat, acts.SetDisk, acts.SetApply, acts.SetClock, acts.SetOption,
 )  # fmt: skip
 
-_TOOLS: dict[str, tuple[str, tuple[type[acts.Action], ...]]] = {
-    "crash-leader": ("Crash leader", ()),
-    "partition": ("Partition", (acts.Partition,)),
-    "heal": ("Heal", (acts.Heal,)),
-    "type-request": ("Request", (acts.Request,)),
-    "read-from": ("Read", ()),
-    "wake": ("Send the client's command now", (acts.Wake,)),
-    "compact": ("Take a snapshot", (acts.Compact,)),
-    "wipe": ("Wipe the disk", (acts.Wipe,)),
-    "add-server": ("Add a server", (acts.CreateServer,)),
-    "add-member": ("Add to the cluster", (acts.ChangeMembers,)),
-    "change-members": ("Change members", ()),
-    "act": ("Type an action", ()),
-    "load": ("Network(?: and timers| and settings)?", _SETTINGS),
+_TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
+    "crash-leader": (),
+    "partition": (acts.Partition,),
+    "heal": (acts.Heal,),
+    "type-request": (acts.Request,),
+    "read-from": (),
+    "wake": (acts.Wake,),
+    "compact": (acts.Compact,),
+    "wipe": (acts.Wipe,),
+    "add-server": (acts.CreateServer,),
+    "add-member": (acts.ChangeMembers,),
+    "change-members": (),
+    "act": (),
+    "load": _SETTINGS,
 }
-"""The commands that have a button in the play bar: patterns for their names, and their actions."""
+"""The commands that have a button in the play bar, and their actions."""
 
 _USUAL_TOOLS = ("partition", "heal", "type-request", "load")
 
@@ -47,8 +43,6 @@ _MOVE_TOOLS = {
 }
 """The tools for the moves that have no button on a card, and the permissions that they need."""
 
-_BUG = re.compile(r"\bbugs?\b|\(variant:", re.IGNORECASE)
-
 
 def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
     """Return the ids of the commands that a step names or that its solution uses.
@@ -57,11 +51,10 @@ def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
     """
     if not step.tasks:
         return ()
-    text = _text_of(step.blocks)
-    named = {id_ for id_, (name, _) in _TOOLS.items() if re.search(f"[“*]{name}[…”*]", text)}
+    named = {*subjects(step.needs, "tool")}
     if _student_chooses(lesson):
         allows = (lesson.rules or ChallengeRules()).allows
-        usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_][1])}
+        usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_])}
         if lesson.counts_moves:
             usual = {id_ for id_, word in _MOVE_TOOLS.items() if allows(word)}
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
@@ -82,7 +75,7 @@ def _tools_for(act: object) -> list[str]:
         return ["read-from"]
     if isinstance(act, acts.Wake) and act.target:
         return []  # The client itself has the button *Ask again*.
-    return [id_ for id_, (_, kinds) in _TOOLS.items() if isinstance(act, kinds)]
+    return [id_ for id_, kinds in _TOOLS.items() if isinstance(act, kinds)]
 
 
 def needs_mishaps(lesson: Lesson, step: LessonStep) -> bool:
@@ -114,45 +107,24 @@ def panels_of(step: LessonStep) -> set[str]:
 
 def uses_panel(step: LessonStep, panel: str) -> bool:
     """Return whether a step opens the panel with this id, or links to it."""
-    linked = re.findall(r"\(view:([^)]+)\)", _text_of(step.blocks))
-    return panel in panels_of(step) or panel in map(panel_id, linked)
-
-
-def mentions_timeline(step: LessonStep) -> bool:
-    """Return whether the text of a step refers to the timeline."""
-    return "timeline" in _text_of(step.blocks).lower()
+    return panel in panels_of(step) or Need("panel", panel) in step.needs
 
 
 def invites_rewinding(lesson: Lesson, step: LessonStep) -> bool:
     """Return whether students may need the events of earlier steps."""
-    return _student_chooses(lesson) or "slider" in _text_of(step.blocks) or mentions_timeline(step)
+    return _student_chooses(lesson) or Need("rewinding") in step.needs
 
 
 def uses_rules(lesson: Lesson, step: LessonStep) -> bool:
     """Return whether the student needs the steps of the servers' decisions."""
-    is_about_rules = "rules" in panels_of(step) or "(rule:" in _text_of(step.blocks)
+    is_about_rules = "rules" in panels_of(step) or Need("rules") in step.needs
     return is_about_rules or bool(lesson.candidates)
 
 
 def has_mentioned_bugs(lesson: Lesson, number: int) -> bool:
     """Return whether the lesson speaks of a bug before the step with the index ``number``."""
-    earlier = [block for step in lesson.steps[:number] for block in step.blocks]
-    return _BUG.search(_text_of(earlier)) is not None
+    return any(Need("bug_badge") in step.needs for step in lesson.steps[:number])
 
 
 def _student_chooses(lesson: Lesson) -> bool:
     return lesson.is_challenge or bool(lesson.candidates)
-
-
-def _text_of(blocks: Iterable[Block]) -> str:
-    """Return the prose, the tasks and the questions among these blocks, as one line."""
-    texts = []
-    for block in blocks:
-        match block:
-            case Prose():
-                texts.append(without_pointers(block.text))
-            case Task():
-                texts.append(block.sentence)
-            case Question():
-                texts.append(block.question)
-    return " ".join(" ".join(texts).split())

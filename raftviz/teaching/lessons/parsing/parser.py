@@ -56,6 +56,9 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
+from raftviz.teaching.lessons.model.need_words import (
+    booked_names,
+)
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.challenge_rules import read_rules
@@ -146,6 +149,7 @@ def read_lesson(
     named = (attrs.evolve(step, id=id_) for step in steps for id_ in (step.id, *step.former_ids))
     _check_ids("step", named, STEP_ID)
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
+    passengers = booked_names(text)
     return Lesson(
         name=name,
         title=head.title,
@@ -156,7 +160,7 @@ def read_lesson(
         settings=settings,
         seeded=head.has("seed"),
         start=start,
-        steps=steps,
+        steps=tuple(attrs.evolve(step, passengers=passengers) for step in steps),
         folder=folder,
         former_names=head.former_names,
         candidates=candidates,

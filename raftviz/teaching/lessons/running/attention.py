@@ -1,6 +1,5 @@
 """Decide when the simulator may draw attention away from the author's text."""
 
-import re
 from collections.abc import Iterable, Iterator
 
 from raftviz.core.explain.outcomes import Headline
@@ -8,15 +7,9 @@ from raftviz.core.explain.point import StagePoint
 from raftviz.core.explain.still_true import is_still_true
 from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
-from raftviz.teaching.lessons.model.blocks import (
-    LessonAction,
-    PlayedAction,
-    Prose,
-    Task,
-    ViewDirective,
-)
+from raftviz.core.sim.needs import subjects
+from raftviz.teaching.lessons.model.blocks import LessonAction, Prose, ViewDirective
 from raftviz.teaching.lessons.model.highlights import named_servers
-from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.model.step_needs import invites_rewinding, tools_of, uses_rules
 from raftviz.teaching.lessons.running.attempts import AttemptFeedback
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -100,26 +93,20 @@ def named_marks(run: LessonRun, watch: ViewDirective, marked: Iterable[Picked]) 
     ):
         yield from marked
         return
-    names = re.findall(r"\bS\d+\b|(?<=:)leader\b", " ".join(_open_texts(run)))
-    named = named_servers(names, run.session.moment)
+    named = named_servers([*_open_names(run)], run.session.moment)
     for picked in marked:
         match picked:
             case PickedServer(id=server) | PickedEntry(server=server) if server in named:
                 yield picked
 
 
-def _open_texts(run: LessonRun) -> Iterator[str]:
-    """Yield the author's words that are unfolded, with the targets of their links."""
+def _open_names(run: LessonRun) -> Iterator[str]:
+    """Yield the servers that the unfolded texts name."""
     for at in run.folding.blocks:
-        match block := run.current.step.blocks[at]:
-            case Prose():
-                yield block.text
-            case Task() | PlayedAction():
-                yield block.linked_text or block.sentence
-            case Question():
-                yield block.linked_text or block.question
-                if run.current.is_revealed(at):
-                    yield block.because
+        needs = run.current.step.block_needs[at]
+        yield from subjects(needs, "server")
+        if (explained := subjects(needs, "explained_server")) and run.current.is_revealed(at):
+            yield from explained
 
 
 def needs_play_bar(run: LessonRun) -> bool:

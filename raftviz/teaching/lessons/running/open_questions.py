@@ -1,16 +1,13 @@
 """What must stay secret while the questions of a step are open."""
 
-import re
-from functools import lru_cache
-
 from raftviz.core.sim.decisions.compared_entries import compared_entries
 from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.history import History
+from raftviz.core.sim.needs import Need, Needs, spaced, subjects
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.core.sim.secrecy.sources import of_step
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging, VerdictMarks
 from raftviz.teaching.lessons.model.blocks import ViewDirective
-from raftviz.teaching.lessons.model.mentions import points_at_messages
 from raftviz.teaching.lessons.model.pointing import (
     MessageTarget,
     ServerTarget,
@@ -101,13 +98,14 @@ def secrecy_of(
         shows_past or progress.block_index in progress.answers or progress.open_decision
     ):
         phase = Phase.ASKED
-    choices = (_servers_of(question, servers) for question in questions.values())
+    needs = progress.step.block_needs
+    choices = (_servers_of(question, needs[at], servers) for at, question in questions.items())
     secrecy = of_step(
         level,
         change,
         phase,
         given=given.union(*(directive.details.shown for directive in directives)),
-        mentions=progress.step.mentions,
+        needs=progress.step.needs,
         unmarked_servers=frozenset[int]().union(*choices),
         withheld_by_step=hidden,
         hides_clients=hides_clients,
@@ -130,22 +128,14 @@ def _needs_messages(progress: StepProgress, servers: int) -> bool:
     return (
         bool(step.tasks)
         or any(isinstance(target, MessageTarget) for target in targets)
-        or points_at_messages(step.blocks)
+        or Need("messages") in step.needs
     )
 
 
-def _servers_of(question: Question, servers: int) -> frozenset[int]:
+def _servers_of(question: Question, needs: Needs, servers: int) -> set[int]:
     """Return the servers between which a question lets students choose, unless its own text names them."""
     if targets := targets_of(question, servers).values():
-        clicked = frozenset(target.server for target in targets if isinstance(target, ServerTarget))
-        return clicked - _named_in(question.question)
-    named = [_named_in(option.text) for option in question.options]
-    if len({*filter(None, named)}) < 2:
-        return frozenset()
-    return frozenset[int]().union(*named) - _named_in(question.question)
-
-
-@lru_cache(maxsize=64)
-def _named_in(text: str) -> frozenset[int]:
-    """Return the servers that a text of a lesson file names."""
-    return frozenset(map(int, re.findall(r"\bS(\d)\b", text)))
+        offered = {target.server for target in targets if isinstance(target, ServerTarget)}
+    else:
+        offered = {*map(int, subjects(needs, "offered_server"))}
+    return {server for server in offered if Need("name", spaced(f"S{server}")) not in needs}

@@ -6,6 +6,7 @@ from urllib.parse import unquote
 
 from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
 from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId, panel_for, panel_title
+from raftviz.core.sim.needs import Need
 from raftviz.teaching.lessons.markup.markdown import markdown, text_of
 from raftviz.teaching.lessons.model import step_needs
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
@@ -30,7 +31,7 @@ def parts_of_step(lesson: Lesson, number: int, *, hides_bug: bool) -> frozenset[
     step = lesson.steps[number]
     panels = step_needs.panels_of(step)
     is_shown = {
-        PagePart.TIMELINE: step_needs.mentions_timeline(step),
+        PagePart.TIMELINE: Need("timeline") in step.needs,
         PagePart.CHRONICLE: PanelId.HISTORY in panels,
         PagePart.REASONS: step_needs.uses_rules(lesson, step) or "why" in panels,
         PagePart.VIOLATIONS: "why" in panels,

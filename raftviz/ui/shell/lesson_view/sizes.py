@@ -7,8 +7,9 @@ leaves so little of the stage that no room is reserved for it.
 
 from collections.abc import Iterable
 
+from raftviz.core.sim.needs import Need
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
-from raftviz.teaching.lessons.model.step_needs import mentions_timeline, panels_of
+from raftviz.teaching.lessons.model.step_needs import panels_of
 
 _PAGES = frozenset({"try-a-setting", "election-timeouts", "futures", "rules", "guides", "legend"})
 _ROWS = frozenset({"timeline", "state-machines", "clients", "plots"})
@@ -55,5 +56,5 @@ def panels_below_stage(lesson: Lesson) -> frozenset[str]:
 
 def shown_panels(lesson: Lesson, step: LessonStep, named: Iterable[str]) -> tuple[str, ...]:
     """Return which of the named panels appear. The slider replaces the timeline, unless the step needs both."""
-    has_timeline = reserved_room(lesson) or mentions_timeline(step)
+    has_timeline = reserved_room(lesson) or Need("timeline") in step.needs
     return tuple(p for p in named if p not in _STAGE and (has_timeline or p != "timeline"))

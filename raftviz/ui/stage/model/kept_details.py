@@ -1,22 +1,19 @@
-"""Finds the details that stay on the stage because an author's words refer to them.
+"""Finds the details that stay on the stage because a step or a slide needs them.
 
 The stage omits a detail that no longer matters, such as the votes of a finished election. Before it does,
-the model asks for the id of this detail. Wordings are compared only on demand, and never without an author.
+the model asks for the id of this detail. Only a pointer that quotes the picture is compared with wordings.
 """
 
-import re
 from collections.abc import Mapping
-from functools import lru_cache
-from itertools import product
 from typing import Literal
 
 import msgspec
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.needs import spaced
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.detail_words import (
-    REMEMBERS,
     applied_wordings,
     member_wordings,
     repeat_wordings,
@@ -52,34 +49,44 @@ class KeptDetails(msgspec.Struct, frozen=True):
         secrecy, kind = self.moment.secrecy, detail[0]
         if kind not in _ONLY_FOR_AUTHORS and secrecy.shows_everything:
             return True
-        if not secrecy.mentions:
-            return False
-        if kind == "sessions":  # Only a pointer counts, because a question can ask for them.
-            return REMEMBERS in secrecy.mentions
-        return _is_mentioned(self._wordings(detail), secrecy.mentions)
+        if self._is_needed(detail):
+            return True
+        quotes = secrecy.quotes
+        labels = map(spaced, self._wordings(detail)) if quotes else ()
+        return any(label in quote or quote in label for label in labels for quote in quotes)
 
-    def _wordings(self, detail: DetailId) -> tuple[str, ...]:  # noqa: C901 - one case for each kind
-        """Return what the stage says of a detail, and the other words that authors use for it."""
+    def _is_needed(self, detail: DetailId) -> bool:
+        keeps = self.moment.secrecy.keeps
+        match detail[0]:
+            case "client":
+                return keeps("name", detail[1].name)
+            case "value":
+                labels = self._wordings(detail)
+                return any(keeps("value", label) or keeps("name", label) for label in labels)
+            case "bugs" | "harm" | "note":
+                return False
+            case _:
+                return keeps(detail[0])
+
+    def _wordings(self, detail: DetailId) -> tuple[str, ...]:
+        """Return what the stage says of a detail."""
         moment, hosts, around = self.moment, self.hosts, self.around
         texts: tuple[str, ...] = ()
         match detail[0]:
             case "bugs":
                 texts = self.bug_words
-            case "commit_index":
-                texts = ("commitIndex",)
             case "members":
                 lists = [member_wordings(moment, host, around.cluster) for host in hosts.values()]
-                texts = "members", "voters", *[wordings[0] for wordings in lists]
+                texts = tuple(wordings[0] for wordings in lists)
             case "applied":
-                index = hosts[detail[1]].server.last_applied
-                texts = "applied", "lastApplied", *applied_wordings(index)
+                texts = applied_wordings(hosts[detail[1]].server.last_applied)
             case "harm":
                 texts = around.harm.notes_of(detail[1])
             case "vote":
                 vote = vote_words(moment, hosts[detail[1]], around.details)
-                texts = "vote", "votes", "voted", "votedFor", vote
+                texts = (vote,)
             case "repeat":
-                texts = "session", "'s request", *repeat_wordings(detail[1])
+                texts = "'s request", *repeat_wordings(detail[1])
             case "value":
                 _, server, key = detail
                 seat = key if moment.history.settings.options.machine == "seats" else ""
@@ -89,15 +96,3 @@ class KeptDetails(msgspec.Struct, frozen=True):
             case "note":
                 texts = detail[1]
         return texts
-
-
-@lru_cache(maxsize=256)
-def _is_mentioned(texts: tuple[str, ...], mentions: frozenset[str]) -> bool:
-    """Return whether an author's words contain one of these texts, or are a part of one."""
-    pairs = product(map(_spaced, texts), map(_spaced, mentions))
-    return any(text in words or words in text for text, words in pairs)
-
-
-def _spaced(text: str) -> str:
-    """Return a text with a space around each word and each sign, so that only whole words match."""
-    return " {} ".format(" ".join(re.findall(r"\w+|\S", text.casefold())))

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from raftviz.core.session.selection import Picked
+from raftviz.core.sim.needs import Need, Needs, spaced
 from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import RingOutline, StageState, has_busy_client, outlined
@@ -18,11 +19,11 @@ class SlideContents(NamedTuple):
 
 
 def slide_contents(
-    frames: Sequence[StageFrame], sentences: Sequence[str], selected: Picked | None = None
+    frames: Sequence[StageFrame], needs: Needs | None = None, selected: Picked | None = None
 ) -> SlideContents:
-    """Return the contents for the frames of all stops, and the teacher's sentence at each of them."""
+    """Return the contents for the frames of all stops, and the needs of their sentences, if they have any."""
     states = [frame.state for frame in frames]
-    ring = _ring_outline(states, has_bystanders=_are_bystanders(states, sentences))
+    ring = _ring_outline(states, has_bystanders=_are_bystanders(states, needs))
     tables = [logs_table(outlined(frame.state, ring), frame.subject, selected) for frame in frames]
     has_cards = any(
         table.you
@@ -51,12 +52,17 @@ def _ring_outline(states: Sequence[StageState], *, has_bystanders: bool) -> Ring
     )
 
 
-def _are_bystanders(states: Sequence[StageState], sentences: Sequence[str]) -> bool:
+def _are_bystanders(states: Sequence[StageState], needs: Needs | None) -> bool:
     """Return whether the clients are passengers who got their tickets earlier, and whom no sentence mentions."""
     rows = {state.clients for state in states if not state.moment.secrecy.hides_cluster}
-    if len(rows) != 1 or not all(sentences) or any(map(has_busy_client, states)):
+    if (
+        len(rows) != 1
+        or needs is None
+        or Need("clients") in needs
+        or any(map(has_busy_client, states))
+    ):
         return False
-    clients, text = rows.pop(), " ".join(sentences).casefold()
-    words = "ticket", "seat", "passenger", "client", *(client.name for client in clients)
-    is_mentioned = any(word.casefold() in text for word in words)
-    return not is_mentioned and all(client.is_passenger for client in clients)
+    return all(
+        client.is_passenger and Need("name", spaced(client.name)) not in needs
+        for client in rows.pop()
+    )

@@ -8,6 +8,7 @@ from raftviz.core.properties.properties import Property
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
+from raftviz.core.sim.needs import NO_NEEDS
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.slide_contents import slide_contents
@@ -39,16 +40,16 @@ class SlideOutlines:
         slide = self.slide
         key = slide.run.number if slide.run else 0, slide.session.spoilers.level
         if key not in self._found:
-            frames, sentences = [], []
+            frames, needs = [], NO_NEEDS
             with suppress(SlideError):
                 if slide.run and self._copy is None and self._copying:
                     self._copy = yield from self._copying()
                 for stop, frame in self._frames(*key):
                     frames.append(frame)
-                    sentences.append(stop.sentence)
+                    needs |= slide.needs_at(stop)
                     yield
             selected = slide.moment.selected if slide.moment else None
-            outline = slide_outline(slide_contents(frames, sentences, selected)) if frames else None
+            outline = slide_outline(slide_contents(frames, needs, selected)) if frames else None
             self._found.setdefault(key, outline)
         return self._found[key]
 
@@ -66,9 +67,9 @@ class SlideOutlines:
 def story_outline(story: HistoryCursor) -> SlideOutline:
     """Return one layout for all scenes of a story. Any other run has only its displayed position."""
     if not isinstance(story, ContinuationSession):
-        return slide_outline(slide_contents([_frame_at(story, story.cursor)], [""]))
+        return slide_outline(slide_contents([_frame_at(story, story.cursor)]))
     frames = [_frame_at(story, stop, story.harms) for stop in story.stops]
-    return slide_outline(slide_contents(frames, [""] * len(frames)))
+    return slide_outline(slide_contents(frames))
 
 
 def _frame_at(

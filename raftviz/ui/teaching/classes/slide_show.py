@@ -129,7 +129,7 @@ class SlideShow(QObject):
             QObject.disconnect(connection)
         if self.shown is not None:
             self.shown.session.spoilers.is_slide = False
-            self.shown.session.spoilers.mentions = frozenset()
+            self.shown.session.spoilers.needs = frozenset()
             self._controller.refresh()
         self.ended.emit()
         self.deleteLater()

@@ -11,6 +11,7 @@ from typing import Any
 import attrs
 
 from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
+from raftviz.core.sim.needs import Need
 from raftviz.files import page_file
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.classes.class_plan import read_plan
@@ -19,7 +20,6 @@ from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, Task
 from raftviz.teaching.lessons.model.highlights import highlighted_objects
-from raftviz.teaching.lessons.model.step_needs import mentions_timeline
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -121,7 +121,7 @@ class HomeworkPageExport:
             step, part = run.current.step, attrs.evolve(solved, result=result_position(solved))
             if panels is None:
                 ids = [*panels_below_stage(step)]
-                if mentions_timeline(step):
+                if Need("timeline") in step.needs:
                     ids.append("timeline")
                 panels = PagePanels(self._pictures.charts, run.session, ids)
             parts.append(_words(run, part, before) | self._stage(run, part, panels))

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-INPUTS = {"phase", "details", "given", "withheld", "mentions"}
+INPUTS = {"phase", "details", "given", "withheld", "needs"}
 
 SOURCES = {
     "secrecy_of", "without_answers", "of_lesson", "of_step", "of_slide", "of_story", "NO_SECRETS",
@@ -75,7 +75,7 @@ def test_other_packages_only_ask_the_rules(clone: Path) -> None:
         for breach in breaches(source)
     }
 
-    assert found == {("kept_details.py", "mentions")}
+    assert not found
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ def test_a_question_is_open_until_its_answer_is_shown() -> None:
     assert run.session.moment.secrecy.awaits_prediction
     run.session.advance_to(run.session.time_us + 200_000)
     run.observe()
-    assert run.session.moment.secrecy == Secrecy(mentions=frozenset({"S2 crashes. Who leads?"}))
+    assert run.session.moment.secrecy == Secrecy(needs=run.current.step.needs)
 
 
 def test_conclusions_are_secret_during_the_tasks_before_a_question() -> None:

@@ -5,6 +5,9 @@ import pytest
 
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.teaching.lessons.model.need_words import (
+    needs_of_sentence,
+)
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.logs.tables import now
@@ -30,7 +33,7 @@ def kept_with(secrecy):
     ],
 )
 def test_words_keep_only_the_details_that_they_refer_to(words, details):
-    assert kept_with(Secrecy(mentions=frozenset({words}))) == details
+    assert kept_with(Secrecy(needs=needs_of_sentence(f"[this](text:{words})"))) == details
 
 
 def test_free_play_keeps_nothing():

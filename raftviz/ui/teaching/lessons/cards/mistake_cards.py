@@ -4,7 +4,7 @@ from functools import partial
 
 from PySide6.QtWidgets import QWidget
 
-from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.core.sim.needs import Need
 from raftviz.teaching.lessons.running.answers import implied_beliefs
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -29,10 +29,9 @@ def rule_after_tasks(run: LessonRun, lessons: LessonController) -> list[QWidget]
     step, session = run.current, run.session
     if run.lesson.wrong_rule or not (step.is_done and step.done_tasks):
         return []
-    text = " ".join(block.text for block in step.step.all(Prose))
     violations = session.checker.violations_at(session.branch, len(session.branch))
     bugs = [bug for found in violations if found.event >= step.start.count for bug in found.bugs]
-    if not bugs or "(variant:" in text:
+    if not bugs or Need("bug_link") in step.step.needs:
         return []
     return rule_widgets(bugs[0], run, lessons)
 

@@ -7,11 +7,13 @@ from itertools import islice
 
 import attrs
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.source_code import source_of, without_docstring
 from raftviz.core.scenario.action_grammar import shown_statement
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.needs import Need
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.addresses import STANDARD_NAMING
@@ -50,7 +52,7 @@ _MOST_MESSAGES = 4
 
 def needs_selection(step: LessonStep) -> bool:
     """Return whether a step sends students to *Selection*."""
-    return any("(view:inspector)" in block.text for block in step.all(Prose))
+    return Need("panel", PanelId.SELECTION) in step.needs
 
 
 def message_contents(moment: Moment) -> list[tuple[str, str]]:

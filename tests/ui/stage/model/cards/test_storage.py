@@ -4,6 +4,9 @@ import pytest
 
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.teaching.lessons.model.need_words import (
+    needs_of_sentence,
+)
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
@@ -63,17 +66,17 @@ def test_the_commit_index_is_in_memory_only_if_the_step_shows_it():
 
 
 def test_a_card_writes_a_named_commit_index_unless_a_question_hides_it():
-    secrecy = Secrecy(mentions=frozenset({"commitIndex"}))
+    secrecy = Secrecy(needs=needs_of_sentence("commitIndex"))
     leader = rows(COMMITTED, secrecy)[0]
     assert leader.facts == (f"commitIndex {leader.body.known}",)
     assert not rows(COMMITTED, secrecy.with_open_question)[0].facts
 
 
 @pytest.mark.parametrize(
-    ("words", "is_shown"), [("remembers", True), ("Which server remembers C1?", False)]
+    ("words", "is_shown"), [("[this](text:remembers)", True), ("Which server remembers C1?", False)]
 )
 def test_a_question_keeps_the_sessions_only_for_a_pointer(words, is_shown):
-    secrecy = Secrecy(details=USUAL_DETAILS | {"sessions"}, mentions=frozenset({words}))
+    secrecy = Secrecy(details=USUAL_DETAILS | {"sessions"}, needs=needs_of_sentence(words))
     assert bool(rows(COMMITTED, secrecy.with_open_question)[0].machine_facts) == is_shown
 
 

@@ -1,0 +1,34 @@
+"""What the texts of a step or a slide need on the screen. The table in ``need_words.py`` describes each kind."""
+
+import re
+from functools import lru_cache
+from typing import Literal, NamedTuple
+
+NeedKind = Literal[
+    "applied", "bug_badge", "bug_link", "clients", "commit_index", "explained_server", "members", "messages",
+    "name", "offered_server", "panel", "quote", "repeat", "rewinding", "rules", "server", "sessions", "timeline",
+    "tool", "value", "vote",
+]  # fmt: skip
+
+
+class Need(NamedTuple):
+    """Something that must be shown. If its kind has several things, ``subject`` says which one."""
+
+    kind: NeedKind
+    subject: str = ""
+
+
+Needs = frozenset[Need]
+
+NO_NEEDS: Needs = frozenset()
+
+
+def subjects(needs: Needs, kind: NeedKind) -> list[str]:
+    """Return the subjects of the needs of this kind, in no particular order."""
+    return [need.subject for need in needs if need.kind == kind]
+
+
+@lru_cache(maxsize=256)
+def spaced(label: str) -> str:
+    """Return a name, a value or a quote as a subject: in lower case, with spaces around words and signs."""
+    return " {} ".format(" ".join(re.findall(r"\w+|\S", label.casefold())))

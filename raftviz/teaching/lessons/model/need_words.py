@@ -1,0 +1,170 @@
+"""The table of the words with which an author asks for a part of the picture or of the window.
+
+Each step and each slide applies it once. Other code gets the resulting needs, and never searches the texts.
+Teachers' files rely on every row. The guide *Writing lessons* prints the table.
+"""
+
+import re
+from collections.abc import Callable, Collection, Iterator
+from contextlib import suppress
+from enum import Flag, auto
+from typing import NamedTuple
+
+from raftviz.core.reference.panel_titles import panel_id
+from raftviz.core.sim.needs import Need, NeedKind, Needs, spaced
+from raftviz.core.sim.settings import MAX_SERVERS
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.markup.pointer_marks import pointers_in, without_pointers
+from raftviz.teaching.lessons.model.blocks import Block, Notes, PlayedAction, Prose, Task, TextBlock
+from raftviz.teaching.lessons.model.pointers import read_pointer
+from raftviz.teaching.lessons.model.questions import Question
+
+
+class Place(Flag):
+    """Where an author's words stand."""
+
+    TEXT = auto()
+    """The words of a paragraph, a task or a question."""
+    PASSAGE = auto()
+    """The same, and the sentence of a ``{play}``, with the targets of their pointers."""
+    QUESTION = auto()
+    ANSWERS = auto()
+    EXPLANATION = auto()
+    SLIDE = auto()
+    POINTER = auto()
+    QUOTE = auto()
+    """The words that a pointer to a client, a value or a text looks for."""
+
+
+class NeedWords(NamedTuple):
+    """Words that cause a need. If ``pattern`` has a group, ``subject`` turns it into the need's subject."""
+
+    kind: NeedKind
+    places: Place
+    pattern: str
+    words: str
+    effect: str
+    subject: Callable[[str], str | None] = spaced
+
+
+_TOOL_IDS = {
+    "Crash leader": "crash-leader",
+    "Partition": "partition",
+    "Heal": "heal",
+    "Request": "type-request",
+    "Read": "read-from",
+    "Send the client's command now": "wake",
+    "Take a snapshot": "compact",
+    "Wipe the disk": "wipe",
+    "Add a server": "add-server",
+    "Add to the cluster": "add-member",
+    "Change members": "change-members",
+    "Type an action": "act",
+    **dict.fromkeys(("Network", "Network and timers", "Network and settings"), "load"),
+}
+
+_ON_PICTURE = Place.QUESTION | Place.SLIDE | Place.QUOTE
+_SERVER = r"(\bS\d+\b|(?<=:)leader\b)"
+
+NEED_WORDS = (
+    NeedWords("commit_index", _ON_PICTURE, r"(?i)\bcommitIndex\b",
+              "“commitIndex”", "Cards show their commit index."),
+    NeedWords("applied", _ON_PICTURE, r"(?i)\b(?:last)?applied\b",
+              "“applied”, “lastApplied”", "State machines say up to which entry they have applied."),
+    NeedWords("members", _ON_PICTURE, r"(?i)\b(?:members|voters)\b",
+              "“members”, “voters”", "Cards keep their members after a change."),
+    NeedWords("vote", _ON_PICTURE, r"(?i)\bvote(?:s|d|dFor)?\b",
+              "“vote”, “votes”, “voted”, “votedFor”", "Cards keep their votes."),
+    NeedWords("repeat", _ON_PICTURE, r"(?i)\b(?:session|skipped)\b|'s request\b",
+              "“session”, “skipped”, “Bob's request”", "The note on a skipped request stays."),
+    NeedWords("name", Place.QUESTION | Place.SLIDE, r"\b(?![a-z\d])(\w+)",
+              "a name, such as “Bob” or “C1”", "This client stays, and so does its seat or lock."),
+    NeedWords("value", _ON_PICTURE, r"(?i)(?<!\w)(?=(\w+ ?= ?-?\w+(?:[-.:]\w+)*|seat \d+|-?\d+\b))",
+              "“x=1”, “seat 2”, a number", "A full state machine omits this value last."),
+    NeedWords("quote", Place.QUOTE, r"(.+)",
+              "any words of the picture", "The note, value, client or badge with these words stays."),
+    NeedWords("sessions", Place.QUOTE, r"^remembers$",
+              "“remembers”", "Shown sessions stay during a question."),
+    NeedWords("messages", Place.POINTER, r"^message:",
+              "“message:…”", "Responses to clients stay while a question hides commits."),
+    NeedWords("clients", Place.SLIDE, r"(?i)ticket|seat|passenger|client",
+              "“ticket”, “seat”, “passenger”, “client”", "The slide keeps passengers who do not act."),
+    NeedWords("server", Place.PASSAGE, _SERVER,
+              "“S2”, a link to “leader”", "An earlier highlight of this server stays.", str),
+    NeedWords("explained_server", Place.EXPLANATION, _SERVER,
+              "“S2”, a link to “leader”", "The highlight returns with the explanation.", str),
+    NeedWords("offered_server", Place.ANSWERS, r"\bS(\d)\b",
+              "different servers", "They get no highlight, unless the question names them.", str),
+    NeedWords("tool", Place.TEXT, f"[“*]({'|'.join(_TOOL_IDS)})(?=[…”*])",
+              ", ".join(f"“*{name}*”" for name in _TOOL_IDS),
+              "A step with a task has this button. Curly quotation marks work, too.", _TOOL_IDS.get),
+    NeedWords("timeline", Place.TEXT, r"(?i)timeline",
+              "“timeline”", "The window and pages keep room for the timeline."),
+    NeedWords("rewinding", Place.TEXT, r"slider|(?i:timeline)",
+              "“slider”, “timeline”", "The play bar appears even before the step has events."),
+    NeedWords("panel", Place.TEXT, r"\(view:([^)]+)\)",
+              "a link to “view:…”", "A page shows this panel, or says that it is omitted.", panel_id),
+    NeedWords("rules", Place.TEXT, r"\(rule:",
+              "a link to “rule:…”", "Sentences about events offer *Why?*."),
+    NeedWords("bug_badge", Place.TEXT, r"(?i)\bbugs?\b|\(variant:",
+              "“bug”, “bugs”, a link to “variant:…”", "In later steps, a badge says if a bug is enabled."),
+    NeedWords("bug_link", Place.TEXT, r"\(variant:",
+              "a link to “variant:…”", "After the tasks, raftviz does not add the broken rule."),
+)  # fmt: skip
+
+
+def booked_names(script: str) -> frozenset[str]:
+    """Return the names for which a script books or locks. They count as names even without a capital."""
+    return frozenset(re.findall(r"\b(?:book|lock) +([^\s\"`;]+)", script))
+
+
+def needs_in(text: str, place: Place, names: Collection[str] = ()) -> Iterator[Need]:
+    """Yield the needs of a text at a place. ``names`` are the known passengers."""
+    text = " ".join(text.split())
+    for row in NEED_WORDS:
+        for found in re.finditer(row.pattern, text) if place in row.places else ():
+            if not found.groups():
+                yield Need(row.kind)
+            elif subject := row.subject(found[1]):
+                yield Need(row.kind, subject)
+    if place in _ON_PICTURE:
+        yield from (Need("name", name) for name in map(spaced, names) if name in spaced(text))
+
+
+def needs_of_sentence(sentence: str, names: Collection[str] = ()) -> Needs:
+    """Return the needs of a sentence on a slide."""
+    return frozenset((*needs_in(sentence, Place.SLIDE, names), *_of_pointers(sentence)))
+
+
+def needs_of_block(block: Block, names: Collection[str] = ()) -> Needs:
+    """Return the needs of all texts of a block that students see."""
+    needs, words = {*_of_pointers(block.linked_text)}, ""
+    if isinstance(block, Question):
+        words = block.question
+        needs.update(_of_question(block, names))
+    elif isinstance(block, Task | PlayedAction):
+        words = block.sentence
+    elif isinstance(block, TextBlock) and not isinstance(block, Notes):
+        words = block.text if isinstance(block, Prose) else ""
+        needs.update(_of_pointers(block.text))
+    if not isinstance(block, PlayedAction):
+        needs.update(needs_in(without_pointers(words), Place.TEXT))
+    return frozenset((*needs, *needs_in(block.linked_text or words, Place.PASSAGE)))
+
+
+def _of_question(question: Question, names: Collection[str]) -> Iterator[Need]:
+    yield from needs_in(question.question, Place.QUESTION, names)
+    yield from needs_in(question.because, Place.EXPLANATION)
+    for explanation in (question.because, *(option.because for option in question.options)):
+        yield from _of_pointers(explanation)
+    offered = {frozenset(needs_in(option.text, Place.ANSWERS)) for option in question.options}
+    if sum(map(bool, offered)) > 1:
+        yield from (need for needs in offered for need in needs)
+
+
+def _of_pointers(text: str) -> Iterator[Need]:
+    for link, _ in pointers_in(text):
+        yield from needs_in(link, Place.POINTER)
+        if link.startswith(("client:", "value:", "text:")):
+            with suppress(ScriptError):  # The check of the lesson reports this link.
+                yield from needs_in(read_pointer(link, MAX_SERVERS).words, Place.QUOTE)
