@@ -22,6 +22,7 @@ from raftviz.system.plurals import counted
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences, saved_settings
+from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application, dead_display_sentence, has_screen
 from raftviz.ui.shell.main_window import MainWindow
@@ -94,6 +95,7 @@ def show_home_page() -> MainWindow:
     return window
 
 
+@without_reader_events()
 def start_home_cluster(window: MainWindow) -> None:
     """Let the cluster of the home page play."""
     _home_page(window).start_cluster()
@@ -104,6 +106,7 @@ def build_behind_home_page(window: MainWindow) -> None:
     from raftviz.files.startup_document import open_document
     from raftviz.ui.shell.deferred_build import DeferredBuild
 
+    @without_reader_events()
     def build() -> None:
         window.build(_controller(open_document(None)[0], window.preferences))
         window.home.show(_home_page(window))

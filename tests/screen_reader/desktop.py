@@ -33,12 +33,17 @@ def _run(command, environment):
     return result.stdout
 
 
+def _claims_focus(event):
+    return event["kind"] == "StateChanged:focused" and event["number"] == 1
+
+
 class ScreenReader:
     """Reads and operates a running raftviz. If raftviz ends, the test fails at once."""
 
-    def __init__(self, environment, process):
+    def __init__(self, environment, process, event_file):
         self._environment = environment
         self._process = process
+        self._event_file = event_file
 
     def _run(self, *command):
         try:
@@ -66,9 +71,24 @@ class ScreenReader:
         """Run an action of the object whose name starts with ``name``, as soon as it is offered."""
         wait_for(lambda: self._run(*_WALKER, "act", name, action))
 
-    def press(self, *keys):
+    def events(self):
+        """Return all events since the start of raftviz."""
+        _, *lines, _ = self._event_file.read_text(encoding="utf-8").split("\n")
+        return [*map(json.loads, lines)]
+
+    def expect_at_focus(self, text):
+        """Wait until the object that has last claimed the focus has this text in its description."""
+
+        def check():
+            claims = [event for event in self.events() if _claims_focus(event)]
+            assert claims
+            assert text in self._run(*_WALKER, "description", *claims[-1]["address"])
+
+        wait_for(check)
+
+    def press(self, *keys, window="raftviz"):
         # Without a window manager, no window gets the focus by itself.
-        search = "search", "--sync", "--onlyvisible", "--name", "raftviz"
+        search = "search", "--sync", "--onlyvisible", "--name", window
         self._run("xdotool", *search, "windowfocus", "--sync")
         self._run("xdotool", "key", *keys)
 
@@ -97,6 +117,19 @@ def open_desktop():
 
 
 @contextmanager
+def recording_events(environment):
+    """Yield a file that receives the events of all programs on a desktop."""
+    path = Path(environment["HOME"], "events.jsonl")
+
+    def check_start():
+        assert path.stat().st_size
+
+    with path.open("wb") as file, running(*_WALKER, "listen", env=environment, stdout=file):
+        wait_for(check_start)
+        yield path
+
+
+@contextmanager
 def open_raftviz(*arguments):
     """Start raftviz on a new desktop, and yield a screen reader."""
     program = os.environ.get(PROGRAM_VARIABLE)
@@ -104,9 +137,10 @@ def open_raftviz(*arguments):
     clone = Path(raftviz.__file__).parent.parent
     with (
         open_desktop() as environment,
+        recording_events(environment) as event_file,
         running(*command, *arguments, env=environment, cwd=clone) as process,
     ):
         try:
-            yield ScreenReader(environment, process)
+            yield ScreenReader(environment, process, event_file)
         finally:
             process.kill()

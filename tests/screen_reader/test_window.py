@@ -16,6 +16,26 @@ title: My class
 - 5 min: [Predict](lesson:mine#who-will-lead).
 """
 
+CUT_LINK = """---
+title: A cut link
+servers: 3
+---
+# The cut
+```{do}
+cut S1 <-> S3
+```
+```{point} Choose the servers that reach a majority.
+servers: all
+where: reaches_majority(it)
+because: Each server reaches S2.
+```
+# End
+That is all.
+"""
+
+ORCA_QUEUE = 50
+"""Orca discards events if more than this number are waiting."""
+
 
 @pytest.fixture(autouse=True)
 def no_python_errors(capfd):
@@ -39,6 +59,40 @@ def test_the_home_page_can_be_read():
         names = reader.walk()
         assert has_server(names)
         assert "Learn Raft" in names
+
+
+def test_the_window_behind_the_home_page_is_built_silently():
+    with open_raftviz() as reader:
+        reader.expect("S1, ")
+        reader.press("ctrl+p")  # The search needs the whole window.
+        reader.expect("Results")
+        assert not [event for event in reader.events() if event["kind"] == "StateChanged:selected"]
+
+
+def test_the_search_tells_its_result_without_an_event_for_each_row():
+    with open_raftviz("why-agree") as reader:
+        reader.expect("Current step")
+        reader.press("ctrl+p")
+        reader.expect("Results")
+        before = len(reader.events())
+        reader.press(*"quit", window="^Search")
+        reader.expect_at_focus("Quit")
+        assert len(reader.events()) - before < ORCA_QUEUE
+        reader.expect("Quit")
+
+
+def test_a_question_can_be_answered_from_what_the_focus_says(tmp_path):
+    (tmp_path / "cut.md").write_text(CUT_LINK, encoding="utf-8")
+    with open_raftviz(tmp_path / "cut.md") as reader:
+        reader.expect("Choose the servers")
+        reader.press("Tab")
+        reader.expect_at_focus("The link between S1 and S3 is cut")
+        reader.press("space")
+        reader.expect_at_focus("Marked")
+        before = len(reader.events())
+        reader.press("Tab", "Return")
+        reader.expect_at_focus("Each server reaches S2")
+        assert len(reader.events()) - before < ORCA_QUEUE
 
 
 def test_a_lesson_can_be_read_after_the_tab_key():

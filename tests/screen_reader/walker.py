@@ -3,6 +3,8 @@
     walker.py tree              describe all objects, also the hidden ones, as JSON
     walker.py names             list the names of the visible objects as JSON
     walker.py act NAME ACTION   run an action of the first visible object whose name starts with NAME
+    walker.py listen            print each event as a line of JSON, until the process is ended
+    walker.py description ADDRESS...   print the description of the object that has sent an event
 
 This script needs the system's Python with PyGObject. It imports nothing of raftviz, so it can also read
 the built app.
@@ -126,6 +128,30 @@ async def run_action(name, action):
     return False
 
 
+def _write_line(value):
+    sys.stdout.write(f"{json.dumps(value)}\n")
+    sys.stdout.flush()
+
+
+def listen():
+    """Print an empty object as soon as events can arrive, and then each event."""
+    bus = _accessibility_bus()
+
+    def print_event(_bus, sender, path, _interface, signal, arguments):
+        detail, number, _, value, *_ = arguments.unpack()
+        event = {"kind": f"{signal}:{detail}", "number": number, "value": value}
+        _write_line(event | {"address": (sender, path)})
+
+    interface, flags = _PREFIX + "Event.Object", Gio.DBusSignalFlags.NONE
+    bus.signal_subscribe(None, interface, None, None, None, flags, print_event)
+    # Qt sends only the events for which a reader has registered.
+    registry = _DESKTOP[0], "/org/a11y/atspi/registry", _PREFIX + "Registry"
+    wanted = GLib.Variant("(sass)", ("object:", [], ""))
+    bus.call_sync(*registry, "RegisterEvent", wanted, None, Gio.DBusCallFlags.NONE, GLib.MAXINT)
+    _write_line({})
+    GLib.MainLoop().run()
+
+
 if __name__ == "__main__":
     match sys.argv[1:]:
         case ["tree"]:
@@ -136,5 +162,9 @@ if __name__ == "__main__":
         case ["act", name, action]:
             if not asyncio.run(run_action(name, action)):
                 sys.exit(f"No visible object “{name}” has the action “{action}”.")
+        case ["description", *address]:
+            _write_line(asyncio.run(read_property(address, "Accessible", "Description")))
+        case ["listen"]:
+            listen()
         case _:
             sys.exit(__doc__)

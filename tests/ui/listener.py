@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import pytest
+from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QApplication
 
 from raftviz.ui.base.qt import announcements
@@ -26,7 +27,8 @@ def listening(person: Person) -> Iterator[Callable[[], str]]:
 
     intervals = {timer: timer.interval() for timer in (announcer.settling, announcer.lasting)}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(announcements, "is_reader_active", lambda: True)
+        patch.setattr(QAccessible, "isActive", lambda: True)
+        patch.setattr(QAccessible, "setActive", lambda _: None)
         patch.setattr(announcements, "_send", lambda _, text: heard.append(text))
         for timer in intervals:
             timer.setInterval(3_600_000)

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons.running.attempts import history_since
-from raftviz.ui.base.qt import announcements
 from raftviz.ui.base.qt.announcements import announce_news, visible_texts
+from raftviz.ui.base.qt.reader_events import is_reader_active
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import MARKING_KEYS
 from raftviz.ui.base.widgets.overlay import Overlay
@@ -78,7 +78,7 @@ class Announcer(QObject):
         controller.explained_moment_changed.connect(self._note_change)
 
     def _note_change(self) -> None:
-        if announcements.is_reader_active() and not self.settling.isActive():
+        if is_reader_active() and not self.settling.isActive():
             self.settling.start()
 
     def _wait_again(self) -> None:
@@ -87,7 +87,7 @@ class Announcer(QObject):
 
     def _note_action(self) -> None:
         self._has_acted, session = True, self._window.context.session.session
-        if announcements.is_reader_active() and self._lessons.active.view.is_focused:
+        if is_reader_active() and self._lessons.active.view.is_focused:
             self._action = history_since(session, session.count - 1)
         self._note_change()
 

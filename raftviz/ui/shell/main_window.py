@@ -15,6 +15,7 @@ from raftviz.ui.base.qt.button_keys import press_buttons_with_keys
 from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.menu_keys import keep_for_text
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
@@ -47,6 +48,7 @@ class MainWindow(WindowParts):
         if controller is not None:
             self.build(controller)
 
+    @without_reader_events()
     def build(self, controller: "SessionController") -> None:
         """Create the widgets and the controllers. The window can be visible already."""
         from raftviz.ui.base.session.app_context import AppContext

@@ -8,6 +8,8 @@ from PySide6.QtTest import QTest
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.ui.base.qt import announcements
+from raftviz.ui.base.qt.reader_focus import reader_focus
+from raftviz.ui.teaching.lessons.step_page import StepPage
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.listener import listening
 from tests.ui.teaching.lessons.lesson_panel import play
@@ -118,6 +120,17 @@ def test_a_crash_does_not_announce_the_sentence_before_it(person, hear, open_les
     heard += hear()
     assert heard.count("no other server can sell") == 1
     assert "Ann" not in heard
+
+
+def test_returning_to_the_step_repeats_the_result_of_an_attempt(person, hear, open_lesson):
+    student = open_lesson()
+    person.window.controller.dispatch(Crash(1))
+    look_ahead(student)
+    play(person)
+    hear()
+    person.window.canvas.setFocus()
+    student.place.findChild(StepPage).setFocus(Qt.FocusReason.BacktabFocusReason)
+    assert "no other server can sell" in hear()
 
 
 @pytest.mark.long
@@ -256,12 +269,16 @@ def test_the_home_page_is_all_that_a_reader_finds_in_the_window(person):
     assert names == ["Home"]
 
 
-@pytest.mark.parametrize(("is_linux", "kind"), [(True, "ObjectShow"), (False, "Announcement")])
-def test_each_system_gets_one_event(person, monkeypatch, is_linux, kind):
+@pytest.mark.parametrize(
+    ("is_linux", "kinds"), [(True, ["Focus", "DescriptionChanged"]), (False, ["Announcement"])]
+)
+def test_each_system_gets_a_text_in_one_way(person, monkeypatch, is_linux, kinds):
     sent = []
+    person.window.caption.setFocus()
     with monkeypatch.context() as patch:
         patch.setattr(announcements, "IS_LINUX", is_linux)
         patch.setattr(announcements, "is_reader_active", lambda: True)
         patch.setattr(QAccessible, "updateAccessibility", lambda event: sent.append(event.type()))
         announcements.announce(person.window.caption, "Hello.")
-    assert sent == [QAccessible.Event[kind]]
+        reader_focus().deliver()
+    assert sent == [QAccessible.Event[kind] for kind in kinds]

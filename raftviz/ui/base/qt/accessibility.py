@@ -4,15 +4,14 @@ Widgets that paint their own objects implement ``HasAccessibleItems``.
 """
 
 from collections.abc import Callable, Hashable, Mapping
-from functools import cache, partial
+from functools import cache
 from typing import Any, Protocol, cast, runtime_checkable
 
 import attrs
-from PySide6.QtCore import QObject, QPoint, QRect, QRectF, QTimer
+from PySide6.QtCore import QObject, QPoint, QRect, QRectF
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleActionInterface,
-    QAccessibleEvent,
     QAccessibleInterface,
 )
 from PySide6.QtWidgets import QAccessibleWidget, QMainWindow, QWidget
@@ -70,7 +69,7 @@ class HasAccessibleItems(Protocol):
 
 
 class _ThingActions(QAccessibleActionInterface):
-    def __init__(self, access: "_ThingAccess") -> None:
+    def __init__(self, access: "ThingAccess") -> None:
         super().__init__()
         self._access = access
 
@@ -95,7 +94,9 @@ class _ThingActions(QAccessibleActionInterface):
         return []
 
 
-class _ThingAccess(QAccessibleInterface):
+class ThingAccess(QAccessibleInterface):
+    """Tells screen readers about a painted object."""
+
     # Methods that return a constant cannot raise an exception, so they are not guarded.
 
     def __init__(self, view: QWidget, thing: Thing) -> None:
@@ -103,14 +104,26 @@ class _ThingAccess(QAccessibleInterface):
         self._view = view
         self.thing = thing
         self.here = True
+        self.news = ""
+        """A text that replaces the description while the object has the focus."""
         self._actions = _ThingActions(self)
+
+    @property
+    def details(self) -> str:
+        """The object's own description."""
+        return "; ".join(self.thing.words.split("\n")[1:])
+
+    def is_painted(self) -> bool:
+        """Return whether the widget still shows the object."""
+        view = self.parent() if self.here and self._view.isVisible() else None
+        return isinstance(view, ViewAccess) and view.find(self.thing.key) is self
 
     @guarded(default="")
     def text(self, kind: QAccessible.Text) -> str:
         name, *more = self.thing.words.split("\n")
         return {
             QAccessible.Text.Name: name,
-            QAccessible.Text.Description: "; ".join(more),
+            QAccessible.Text.Description: self.news or self.details,
             QAccessible.Text.Value: next(iter(more), ""),
         }.get(kind, "")
 
@@ -133,9 +146,11 @@ class _ThingAccess(QAccessibleInterface):
         return QRect(self._view.mapToGlobal(box.topLeft()), box.size())
 
     def isValid(self) -> bool:
+        """Return False after the description was deleted."""
         return self.here
 
     def object(self) -> QObject:
+        """Return None, because a painted object is no widget."""
         return cast("QObject", None)
 
     @guarded(default=_NONE)
@@ -143,15 +158,19 @@ class _ThingAccess(QAccessibleInterface):
         return QAccessible.queryAccessibleInterface(self._view)
 
     def child(self, index: int) -> QAccessibleInterface:  # noqa: ARG002
+        """Return None, because a painted object has no children."""
         return _NONE
 
     def childAt(self, x: int, y: int) -> QAccessibleInterface:  # noqa: ARG002
+        """Return None for each point."""
         return _NONE
 
     def childCount(self) -> int:
+        """Return the number of children."""
         return 0
 
     def indexOfChild(self, child: QAccessibleInterface) -> int:  # noqa: ARG002
+        """Return -1, which means that the object is no child."""
         return -1
 
     @guarded(default=_NO_INTERFACE)
@@ -162,7 +181,7 @@ class _ThingAccess(QAccessibleInterface):
         """Do nothing, because screen readers cannot edit painted texts."""
 
 
-class _ViewAccess(QAccessibleWidget):
+class ViewAccess(QAccessibleWidget):
     """Tells screen readers about a widget and the objects that the widget paints."""
 
     def __init__(self, view: QWidget) -> None:
@@ -170,9 +189,25 @@ class _ViewAccess(QAccessibleWidget):
         # For a group or a chart, it omits the name.
         super().__init__(view, _Role.Form, view.accessibleName())
         self._view = view
-        self._kept: dict[Hashable, _ThingAccess] = {}
+        self._kept: dict[Hashable, ThingAccess] = {}
+        self._news = self._replaced = ""
 
-    def _children(self) -> list[_ThingAccess]:
+    def set_news(self, text: str) -> None:
+        """Replace the description of the widget by a text, until the widget changes its description."""
+        self._news, self._replaced = text, self._view.accessibleDescription()
+
+    @guarded(default="")
+    def text(self, kind: QAccessible.Text) -> str:
+        own = super().text(kind)
+        if kind == QAccessible.Text.Description and own == self._replaced:
+            return self._news or own
+        return own
+
+    def find(self, key: Hashable) -> ThingAccess | None:
+        """Return the painted object with this key, or None."""
+        return next((child for child in self._children() if child.thing.key == key), None)
+
+    def _children(self) -> list[ThingAccess]:
         assert isinstance(self._view, HasAccessibleItems)
         things = self._view.accessible_things()
         for key in self._kept.keys() - {thing.key for thing in things}:
@@ -180,7 +215,7 @@ class _ViewAccess(QAccessibleWidget):
         for thing in things:
             access = self._kept.get(thing.key)
             if access is None:
-                self._kept[thing.key] = _ThingAccess(self._view, thing)
+                self._kept[thing.key] = ThingAccess(self._view, thing)
             else:
                 access.thing = thing
         return [self._kept[thing.key] for thing in things]
@@ -260,7 +295,7 @@ class _WindowAccess(QAccessibleWidget):
         return super().indexOfChild(child)
 
 
-def _delete(access: _ThingAccess) -> None:
+def _delete(access: ThingAccess) -> None:
     """Delete the object that describes a painted object to screen readers.
 
     Qt must delete this object. If only Python deleted it, Qt could later read freed memory.
@@ -285,7 +320,7 @@ def _make(_: str, thing: QObject) -> QAccessibleInterface:
     elif isinstance(thing, QMainWindow):
         access = _WindowAccess(thing)
     elif isinstance(thing, QWidget) and isinstance(thing, HasAccessibleItems):
-        access = _ViewAccess(thing)
+        access = ViewAccess(thing)
     else:
         return _NONE
     key = id(access)
@@ -295,7 +330,7 @@ def _make(_: str, thing: QObject) -> QAccessibleInterface:
 
 
 def _forget(key: int) -> None:
-    if isinstance(access := _kept.pop(key), _ViewAccess):
+    if isinstance(access := _kept.pop(key), ViewAccess):
         access.let_go()
 
 
@@ -303,19 +338,3 @@ def _forget(key: int) -> None:
 def install() -> None:
     """Let screen readers read widgets that paint their own objects. A second call has no effect."""
     QAccessible.installFactory(_make)
-
-
-def say_selected(view: QWidget, key: Hashable) -> None:
-    """Tell screen readers that the painted object with this ``key`` now has the focus."""
-    if QAccessible.isActive() and isinstance(view, HasAccessibleItems):
-        # If the view is just getting the focus, Qt's own event would replace this one.
-        QTimer.singleShot(0, view, partial(_send_focus, view, key))
-
-
-def _send_focus(view: QWidget, key: Hashable) -> None:
-    assert isinstance(view, HasAccessibleItems)
-    keys = [thing.key for thing in view.accessible_things()]
-    if key in keys:
-        event = QAccessibleEvent(view, QAccessible.Event.Focus)
-        event.setChild(keys.index(key))
-        QAccessible.updateAccessibility(event)

@@ -1,36 +1,23 @@
 """Lets screen readers speak a text that does not have the focus.
 
-Each text is sent as one event, so no reader can speak it twice. Windows and macOS get Qt's announcement.
-Orca 43 ignores that event, but reads a notification that appears. So Linux gets a notification instead.
+Windows and macOS get Qt's announcement. On Linux, ``ReaderFocus`` puts the text where the focus is.
 """
 
 from collections.abc import Iterable, Iterator
 
-from PySide6.QtCore import QTimer
-from PySide6.QtGui import (
-    QAccessible,
-    QAccessibleAnnouncementEvent,
-    QAccessibleEvent,
-    QTextDocumentFragment,
-)
+from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent, QTextDocumentFragment
 from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.system.platforms import IS_LINUX
-from raftviz.ui.base.qt.accessibility import Notification, cover_of
+from raftviz.ui.base.qt.accessibility import cover_of
+from raftviz.ui.base.qt.reader_events import is_reader_active
+from raftviz.ui.base.qt.reader_focus import reader_focus
 
 UNSPOKEN = "unspoken"
 """The property of a widget whose labels are no news, such as a running stopwatch."""
 
-_KEPT_MS = 60_000
-"""A reader asks for the text some time after the event, so each notification is kept for this time."""
-
 _LATEST = "latest_announcement"
 """The property in which a window keeps its latest announcement."""
-
-
-def is_reader_active() -> bool:
-    """Return whether a screen reader may be listening."""
-    return QAccessible.isActive()
 
 
 def announce(widget: QWidget, text: str) -> None:
@@ -52,16 +39,9 @@ def announce_news(widget: QWidget, texts: Iterable[str]) -> None:
 
 def _send(source: QWidget, text: str) -> None:
     if IS_LINUX:
-        notification = Notification(source)
-        notification.hide()
-        notification.setAccessibleName(text)
-        expiry = QTimer(notification)
-        expiry.timeout.connect(notification.deleteLater)
-        expiry.start(_KEPT_MS)
-        event = QAccessibleEvent(notification, QAccessible.Event.ObjectShow)
+        reader_focus().say(source, text)
     else:
-        event = QAccessibleAnnouncementEvent(source, text)
-    QAccessible.updateAccessibility(event)
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(source, text))
 
 
 def visible_texts(widget: QWidget) -> Iterator[str]:

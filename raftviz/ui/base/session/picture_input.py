@@ -9,9 +9,10 @@ from PySide6.QtGui import QAccessible, QKeyEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.selection import Picked, PickedServer, server_of
-from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.reader_focus import say_entered, say_selected
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 
@@ -116,6 +117,7 @@ class PictureInput:
         """Give the keyboard focus to the first marked candidate, or else to the first one."""
         if self.question and (own := self._own_candidates):
             self.widget.setFocus(Qt.FocusReason.TabFocusReason)
+            say_entered(self.widget)
             self._go_to(next(filter(self.question.marked.__contains__, own), own[0]))
 
     def _go_to(self, candidate: Picked) -> None:

@@ -8,6 +8,7 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QResizeEvent
 
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import without_reader_events
 
 Margins = int | tuple[int, int, int, int]
 """Margins in pixels: left, top, right and bottom, or one number for all sides."""
@@ -98,6 +99,7 @@ class StretchingPageArea(PageArea):
         policy = QtWidgets.QSizePolicy.Policy
         self.setSizePolicy(policy.Expanding, policy.Ignored)
 
+    @without_reader_events()
     def show_page(self, page: QtWidgets.QWidget) -> None:
         """Show another page, and delete the previous page."""
         before = self.takeWidget()

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QScrollArea, QWidget
 
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 
@@ -131,8 +132,9 @@ class LazyPanel(QWidget):
         """Create the panel when it is first shown. Update it whenever it is shown or hidden."""
         self.is_seen = seen
         if seen and self.view is None:
-            self.view = self._make()
-            self._add(self.view)
+            with without_reader_events():
+                self.view = self._make()
+                self._add(self.view)
             self.setFocusProxy(self.view)
         self._update_view()
         if self.view is not None:

@@ -20,6 +20,7 @@ from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lookup import articles
 from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.panels.rules.commands import open_rules
@@ -153,8 +154,10 @@ def open_article(context: AppContext, article: Article) -> None:
             context.show_in_panel(PanelId.GLOSSARY, article.target)
         case "Rule":
             context.show_in_panel(PanelId.RULES, article.target)
+            announce(context.window, article.text)
         case "What if" | "Bug":
             _open_change(context, article.target)
+            announce(context.window, article.text)
         case "Scenario":
             text = read_text(article.target)
             context.get(SessionOpener).open_text(

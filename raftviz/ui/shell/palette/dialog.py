@@ -12,13 +12,16 @@ from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.teaching.lookup.articles import GROUPS, Article, guide_title
 from raftviz.teaching.lookup.index import ArticleIndex
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import report_new_rows, without_reader_events
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.shell.command_search import find_commands, is_named
 from raftviz.ui.shell.hidden_answers import is_question_open
@@ -35,6 +38,9 @@ _LONGEST_QUESTION = 400
 _LONG_TEXT, _PAUSE_MS = 16, 120
 """A text with more characters than this is searched when the user pauses."""
 
+_TYPING_MS = 600
+"""Screen readers speak the first result after the user has stopped typing for this time."""
+
 WATCH_IT, START_LESSON = "Watch it", "Start lesson"
 NOTHING_FOUND = "Nothing matches this text. Try another word."
 NO_GOOD_MATCH = "No question about Raft matches well. Try other words, or browse a chapter:"
@@ -45,6 +51,7 @@ ONLY_COMMANDS = "The search finds only commands, because the SQLite of this Pyth
 class CommandPalette(Dialog):
     """A dialog that answers questions, and finds commands."""
 
+    @without_reader_events()
     def __init__(self, commands: Iterable[WindowCommand], context: AppContext) -> None:
         super().__init__("Search", context.window, width=_WIDTH, height=_HEIGHT)
         self._commands = contents.with_offers(commands, context)
@@ -78,6 +85,9 @@ class CommandPalette(Dialog):
         self._pause = QTimer(self, singleShot=True, interval=_PAUSE_MS)
         self._pause.timeout.connect(lambda: self._fill(self.line.text()))
         self.finished.connect(self._pause.stop)
+        self.typing = QTimer(self, singleShot=True, interval=_TYPING_MS)
+        self.typing.timeout.connect(self._announce_current)
+        self.finished.connect(self.typing.stop)
         self.line.textEdited.connect(self._search_soon)
         self.line.returnPressed.connect(self._confirm)
         self.rows.itemActivated.connect(lambda *_: self._run_current())
@@ -152,6 +162,13 @@ class CommandPalette(Dialog):
 
     def _fill(self, typed: str) -> None:
         self._pause.stop()
+        with without_reader_events():
+            self._show_results(typed)
+        report_new_rows(self.rows)
+        if typed:
+            self.typing.start()
+
+    def _show_results(self, typed: str) -> None:
         self.results, self._items = [], []
         self.rows.clear()
         bold = self.rows.font()
@@ -214,6 +231,14 @@ class CommandPalette(Dialog):
                 paragraphs.append(escape(obstacle_of(action)))
         style = "margin: 0 0 8px 0; line-height: 125%"
         self.about.setHtml("".join(f'<p style="{style}">{text}</p>' for text in paragraphs))
+
+    def _announce_current(self) -> None:
+        """Let screen readers speak the selected result, because the focus stays in the search field."""
+        self.typing.stop()
+        lines = [line.strip() for line in self.about.toPlainText().splitlines()]
+        if article := self.current:
+            lines.insert(0, f"{article.kind}, {self._number + 1} of {len(self.results)}")
+        announce(self, " ".join(with_full_stop(line) for line in lines if line))
 
     def _open_chapter(self, url: QUrl) -> None:
         self._leave()
@@ -282,5 +307,6 @@ class CommandPalette(Dialog):
                 self._finish_search()
             if step and self.current is not None:
                 self._select((self._number + step) % len(self.results))
+                self._announce_current()
                 return True
         return super().eventFilter(watched, event)

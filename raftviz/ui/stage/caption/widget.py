@@ -20,6 +20,7 @@ from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.wide_text import SENTENCE_END
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.text_wrap import shortened_to_fit
@@ -284,7 +285,7 @@ class Caption(QFrame):
     def _say(self, text: str) -> None:
         self._event_text = text
         steps = self._decision.line if self._decision is not None and not self._is_on_slide else ""
-        self.setAccessibleDescription(" ".join(filter(None, (text, self._silence, steps))))
+        set_description(self, " ".join(filter(None, (text, self._silence, steps))))
         self._arrange()
 
     def _arrange(self) -> None:

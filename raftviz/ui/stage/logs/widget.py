@@ -32,6 +32,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.qt.wheel import WheelScroller
 from raftviz.ui.base.session.picture_input import PictureInput
 from raftviz.ui.base.theme.chart_style import Style
@@ -164,8 +165,7 @@ class LogsView(PaintedArea):
 
     def _describe(self) -> None:
         words = table_words(self.table) if self.table and self._is_in_view else ""
-        if words != self.accessibleDescription():
-            self.setAccessibleDescription(words)
+        set_description(self, words)
 
     def set_editing(self, *, editing: bool) -> None:
         """Set whether clicks on a whiteboard edit its position, instead of making moves."""

@@ -14,8 +14,8 @@ from raftviz.core.session.playback import SPEEDS, Playback, speed_text
 from raftviz.core.session.session import LiveState, Session
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.qt import announcements
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import is_reader_active, set_description
 from raftviz.ui.stage.playback.slider_model import move_ends
 
 ORDER = (
@@ -80,7 +80,7 @@ class SpeedButton(SteadyButton):
         """Show the speed that the user chose. The menu also says how fast *Auto* plays now."""
         chosen = speed_text(playback.speed)
         self.setText(f"{chosen} ▾")
-        self.setAccessibleDescription(chosen)
+        set_description(self, chosen)
         auto, *fixed = self._choices.actions()
         now = f" (now {speed_text(playback.current_speed)})" if playback.speed is None else ""
         auto.setText(f"Auto{now}")
@@ -125,7 +125,7 @@ class TimeButton(SteadyButton):
         if ends := move_ends(session.moment):
             text = f"move {bisect_left(ends, session.count)} of {len(ends) - 1}"
         self._painted = text
-        if session.playback.playing and announcements.is_reader_active():
+        if session.playback.playing and is_reader_active():
             self.update()
             if not self._renaming.isActive():
                 self._renaming.start()
@@ -137,8 +137,7 @@ class TimeButton(SteadyButton):
 
     def _rename(self) -> None:
         self.setText(self._painted)
-        if self._description != self.accessibleDescription():
-            self.setAccessibleDescription(self._description)
+        set_description(self, self._description)
 
     @guarded
     def initStyleOption(self, option: QStyleOptionToolButton) -> None:

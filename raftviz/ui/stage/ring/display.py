@@ -13,8 +13,9 @@ from raftviz.core.session.selection import (
 )
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.qt.accessibility import say_selected
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import set_description
+from raftviz.ui.base.qt.reader_focus import say_selected
 from raftviz.ui.base.session.picture_input import PictureInput
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.model.frame import StageFrame
@@ -70,8 +71,7 @@ class RingDisplay(QWidget):
         if basis != self._described:
             self._described = basis
             words = summary(picture, frame.state.servers, frame.state.moment.naming)
-            if words != self.accessibleDescription():
-                self.setAccessibleDescription(words)
+            set_description(self, words)
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""

@@ -12,9 +12,10 @@ from raftviz.core.session.selection import (
     PickedServer,
     server_of,
 )
-from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_focus import say_entered, say_selected
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.primitives import (
@@ -245,10 +246,12 @@ class ClusterCanvas(RingDisplay):
         keys = (Qt.FocusReason.TabFocusReason, backwards, Qt.FocusReason.ShortcutFocusReason)
         # On a slide, a poll that vanishes passes the focus on as Tab does.
         self._by_keys = reason in keys and not (self._moment and self._moment.staging.is_slide)
-        if self._by_keys and self._selected_server() is None:
-            self._select_neighbor(-1 if reason is backwards else 1, wrap=True)
-        elif self._by_keys and (server := self._selected_server()):
-            say_selected(self, PickedServer(server.id))
+        if self._by_keys and not self.only_answers:
+            say_entered(self)
+            if server := self._selected_server():
+                say_selected(self, PickedServer(server.id))
+            else:
+                self._select_neighbor(-1 if reason is backwards else 1, wrap=True)
         super().focusInEvent(event)
 
     @guarded

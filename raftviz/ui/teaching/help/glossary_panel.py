@@ -7,10 +7,11 @@ from urllib.parse import unquote
 from PySide6.QtCore import QUrl, Signal
 from PySide6.QtWidgets import QLineEdit
 
-from raftviz.core.reference.glossary import GlossaryEntry, entry_of, search
+from raftviz.core.reference.glossary import GlossaryEntry, entry_of, plain_meaning, search
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.reference.rule_links import linked_rule
 from raftviz.core.session.session import Session
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.glossary_label import SCHEME
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -57,6 +58,7 @@ class GlossaryView(View):
             self._rule_link = str(thing)
             self.line.clear()
             self._fill()
+            announce(self, linked_rule(self._rule_link))
         elif isinstance(thing, str):
             self.show_word(thing)
 
@@ -74,6 +76,7 @@ class GlossaryView(View):
             self.line.clear()
             self._fill()
             self.page.scrollToAnchor(_anchor(entry))
+            announce(self, f"{entry.word}: {plain_meaning(entry)}")
 
     def _fill(self) -> None:
         if self._rule_link and not self.line.text():

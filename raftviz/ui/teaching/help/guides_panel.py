@@ -5,16 +5,18 @@ from collections.abc import Callable
 from itertools import count
 
 from PySide6.QtCore import Qt, QUrl, Signal
-from PySide6.QtGui import QTextCursor
+from PySide6.QtGui import QTextBlock, QTextCursor
 from PySide6.QtWidgets import QListWidget, QListWidgetItem
 
 from raftviz.core.reference.questions import QUESTIONS_GUIDE, WATCH_LINK, raft_questions
 from raftviz.core.session.session import Session
 from raftviz.resources import asset_path
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.panel import View
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.help.guide_page import GuidePage
 
 _READERS = {
@@ -153,8 +155,19 @@ class GuidesView(View):
                 # Qt then scrolls back to the heading, the heading is at the top.
                 self.page.moveCursor(QTextCursor.MoveOperation.End)
                 self.page.setTextCursor(QTextCursor(block))
+                self.page.setFocus()
+                announce(self, _section_text(block))
                 return
             block = block.next()
+
+
+def _section_text(heading: QTextBlock) -> str:
+    """Return a heading and its paragraphs, up to the next heading."""
+    texts, block = [heading.text()], heading.next()
+    while block.isValid() and not block.blockFormat().headingLevel():
+        texts.append(block.text())
+        block = block.next()
+    return " ".join(map(with_full_stop, texts))
 
 
 def anchor(heading: str) -> str:

@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import session_label
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -142,6 +143,7 @@ class HomeController(QObject):
         self.page.hide()
         self._context.update_actions()
 
+    @without_reader_events()
     def show_sheet(self, id_: str) -> None:
         """Show a list of lessons, an entrance, practice, or the overview if ``id_`` is empty."""
         page = self.page

@@ -17,6 +17,7 @@ from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.accessibility import WindowCover
 from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets import plain_text
 from raftviz.ui.base.widgets.labels import text_label
@@ -84,6 +85,7 @@ class HomePage(WindowCover):
             self.sheet.cluster_place.addWidget(self.cluster)
         self.cluster.setVisible(isinstance(self.sheet, Overview))
 
+    @without_reader_events()
     def show_overview(self) -> None:
         """Show the overview with the current progress and the recent files."""
         self.show_sheet(Overview(self._preferences, self.store, self.wanted))

@@ -20,6 +20,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, link_button, push_button
 from raftviz.ui.base.widgets.layouts import row_layout
@@ -205,7 +206,7 @@ class StepIndicator(QWidget):
         ``at`` is the number of the current step. ``done`` contains the numbers of the finished steps.
         """
         self._titles, self._at, self._done = titles, at, done
-        self.setAccessibleDescription(f"Step {at + 1} of {len(titles)}: {titles[at]}")
+        set_description(self, f"Step {at + 1} of {len(titles)}: {titles[at]}")
         self.update()
 
     def _box(self, number: int) -> QRectF:

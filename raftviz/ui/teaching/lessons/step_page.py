@@ -10,8 +10,9 @@ from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.pointers import read_pointer
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.qt.announcements import announce, is_reader_active, visible_texts
+from raftviz.ui.base.qt.announcements import announce, visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_events import is_reader_active, without_reader_events
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
@@ -69,6 +70,7 @@ class StepPage(StepArea):
         """Let the next call of ``show_step`` create widgets with the colors of ``theme``."""
         self.widgets.theme, self.shown = theme, ()
 
+    @without_reader_events()
     def show_without_lesson(self) -> None:
         """Forget the step. If a slide is open, show its sentence."""
         self.shown = ()
@@ -77,6 +79,7 @@ class StepPage(StepArea):
         else:
             self._fill_page([])
 
+    @without_reader_events()
     def show_step(self, run: LessonRun) -> None:
         """If the current step has changed, replace the widgets that show the step."""
         state, text = self._state(run), self._lessons.audience.slide_text
@@ -256,10 +259,11 @@ class StepPage(StepArea):
 
     @guarded
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """If the student returns with Shift+Tab, let screen readers read the step again."""
+        """If the student returns with Shift+Tab, let screen readers read the step and its result again."""
         super().focusInEvent(event)
         if event.reason() is Qt.FocusReason.BacktabFocusReason and is_reader_active():
-            QTimer.singleShot(0, self, lambda: announce(self, " ".join(visible_texts(self))))
+            panel = self.parentWidget() or self
+            QTimer.singleShot(0, self, lambda: announce(self, " ".join(visible_texts(panel))))
 
     @property
     def contains_focus(self) -> bool:

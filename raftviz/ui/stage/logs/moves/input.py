@@ -22,9 +22,10 @@ from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.mishaps import may_go_wrong, mishap_offers
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
-from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_focus import say_selected
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.key_field import KeyField
 from raftviz.ui.base.widgets.painted_area import PaintedArea

@@ -1,0 +1,62 @@
+"""Spares screen readers the events that tell them nothing.
+
+Qt reports each name of a new widget, and each widget that appears or disappears. Orca asks back about
+each of these events, and discards most of them if more than 50 are waiting.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+
+from PySide6.QtGui import QAccessible, QAccessibleEvent, QAccessibleTableModelChangeEvent
+from PySide6.QtWidgets import QAbstractItemView, QApplication, QWidget
+
+from raftviz.system.platforms import IS_LINUX
+
+_PAUSED = "reader_events_paused"
+"""The property of the application that is true in ``without_reader_events``."""
+
+
+def is_reader_active() -> bool:
+    """Return whether a screen reader may be listening."""
+    application = QApplication.instance()
+    return QAccessible.isActive() or bool(application and application.property(_PAUSED))
+
+
+@contextmanager
+def without_reader_events() -> Iterator[None]:
+    """Report only the final focus of a block that creates or replaces widgets.
+
+    Orca asks for names and descriptions each time, but remembers states. So the block must not enable
+    or check an existing widget. It must not run an event loop, either.
+    """
+    application = QApplication.instance()
+    if not (IS_LINUX and application and QAccessible.isActive()):
+        yield
+        return
+
+    def set_paused(*, paused: bool) -> None:
+        application.setProperty(_PAUSED, paused)
+        QAccessible.setActive(not paused)
+
+    before = QApplication.focusWidget()
+    set_paused(paused=True)
+    try:
+        yield
+    finally:
+        set_paused(paused=False)
+        if (focus := QApplication.focusWidget()) and focus is not before:
+            QAccessible.updateAccessibility(QAccessibleEvent(focus, QAccessible.Event.Focus))
+
+
+def report_new_rows(view: QAbstractItemView) -> None:
+    """Let Qt and screen readers forget the rows of a list that was filled without events."""
+    if QAccessible.isActive():
+        reset = QAccessibleTableModelChangeEvent.ModelChangeType.ModelReset
+        QAccessible.updateAccessibility(QAccessibleTableModelChangeEvent(view, reset))
+
+
+def set_description(widget: QWidget, text: str) -> None:
+    """Set a description that changes often. A reader needs an event only if the widget has the focus."""
+    if text != widget.accessibleDescription():
+        with nullcontext() if widget.hasFocus() else without_reader_events():
+            widget.setAccessibleDescription(text)
