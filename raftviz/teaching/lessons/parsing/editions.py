@@ -24,7 +24,9 @@ EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTI
 _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
 _HEADING = re.compile(r"#(?:\s|$)")
 _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
-_SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names|show|hide):")
+_SETTING_FOR_LISTS = re.compile(
+    r"(?:title|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
+)
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
@@ -49,16 +51,6 @@ def edition_of(data: bytes, *, with_questions: bool = True) -> str:
     lines = _replayed_lines(text, () if with_questions else ("predict", "point"))
     words = in_window(" ".join(lines)).split()
     return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
-
-
-def edition_of_step(lesson: "Lesson", number: int) -> tuple[str, ...]:
-    """Return a hash of the directives of the step with this index, and the ids of its questions."""
-    step, *later = lesson.steps[number:]
-    lines = decode_text(lesson.data, len(lesson.data), "lesson").splitlines()
-    own = lines[step.line : later[0].line - 1 if later else None]
-    # A reworded question gets a line with the id that it has always had.
-    text = "\n".join(("---", "---", *(line for line in own if not line.startswith("id:"))))
-    return edition_of(text.encode()), *(question.id for question in step.predictions)
 
 
 @lru_cache(maxsize=8)

@@ -5,6 +5,7 @@ step in the changed lesson. The carried answers and tasks are no evidence for ho
 If the moves do not fit, the student still continues at the same step.
 """
 
+from collections.abc import Iterator
 from contextlib import suppress
 
 import attrs
@@ -13,8 +14,9 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.model.evidence import LessonMove
-from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of, edition_of_step
+from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
+from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of
+from raftviz.teaching.lessons.parsing.step_contents import replayed_contents
 from raftviz.teaching.lessons.progress.evidence_replay import REPLAY_ERRORS, MovePlayer
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
@@ -41,6 +43,9 @@ def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
     if place is None:
         return None
     is_own = edition == edition_of(text.data)
+    if is_own and any(move.kind == "measure" for move in place.moves):
+        with suppress(LessonNotFoundError):
+            place = place._replace(moves=tuple(_moves_in_same_edition(text, place)))
     if text.path is None:  # In an assignment, the student must be able to earn all points.
         return place if is_own and not place.carried else None
     with suppress(LessonNotFoundError, *REPLAY_ERRORS):
@@ -81,6 +86,25 @@ def _former_lesson(text: LessonText, edition: str, place: LessonPlace) -> Lesson
     return LessonText(text.source, data, place.draw).parse()
 
 
+def _moves_in_same_edition(text: LessonText, place: LessonPlace) -> Iterator[LessonMove]:
+    """Yield the moves for a text that can have more or fewer blocks. Raises LessonNotFoundError."""
+    former = _former_lesson(text, edition_of(text.data), place)
+    lesson, number = attrs.evolve(text, draw=place.draw).parse(), 0
+    steps = dict(enumerate(zip(former.steps, lesson.steps, strict=False)))
+    for move in place.moves:
+        if move.kind == "next" and move.value in steps:
+            number = int(move.value)
+        yield _with_moved_block(move, *steps[number])
+
+
+def _with_moved_block(move: LessonMove, former: LessonStep, step: LessonStep) -> LessonMove:
+    """If a move finishes a measurement, give it the index that the block of this task has now."""
+    for former_task, task in zip(former.tasks, step.tasks, strict=False):
+        if move.kind == "measure" and move.value == former.blocks.index(former_task):
+            return move._replace(value=step.blocks.index(task))
+    return move
+
+
 def _carried(former: LessonRun, way: LessonMove, lesson: Lesson) -> LessonPlace | None:
     """Return the place in the lesson that equals the end of the former run, or None."""
     left, last = former.current, lesson.ids.step_index(former.current.step.id)
@@ -104,8 +128,8 @@ def _carried(former: LessonRun, way: LessonMove, lesson: Lesson) -> LessonPlace 
 def _is_unchanged(former: Lesson, left: StepProgress, lesson: Lesson, number: int) -> bool:
     if (former.rules, former.hidden_variant) != (lesson.rules, lesson.hidden_variant):
         return False
-    at = former.ids.steps.index(left.step.id)
-    return edition_of_step(former, at) == edition_of_step(lesson, number)
+    contents = [*replayed_contents(lesson, lesson.steps[number])]
+    return contents == [*replayed_contents(former, left.step)]
 
 
 def _pass_step(former: LessonRun, run: LessonRun) -> None:
@@ -146,7 +170,7 @@ def _shifted(move: LessonMove, left: StepProgress, step: StepProgress) -> Lesson
     delay_us = int(step.student_start.time_us) - int(left.student_start.time_us)
     if move.kind == "observe":
         move = move._replace(value=max(0, move.value + events), last=max(0, move.last + events))
-    return move._replace(
+    return _with_moved_block(move, left.step, step.step)._replace(
         kept=max(0, move.kept + events),
         actions=tuple(
             action._replace(events=action.events + events, time_us=action.time_us + delay_us)
