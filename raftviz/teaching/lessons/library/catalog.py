@@ -18,16 +18,15 @@ from raftviz.teaching.lessons.library.source import (
 )
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.outline import ListPlace, name_of, place_in_list
+from raftviz.teaching.lessons.parsing.outline import (
+    ListPlace,
+    name_of,
+    place_in_list,
+    shipped_summaries,
+)
 
 MAX_FILES = 200
 """The maximum number of lessons that are read from a folder."""
-
-_MOVED_STEPS = {
-    ("changing-members", "a-leader-removes-itself"): "changing-members-and-leaders",
-    ("changing-members", "it-really-happened-a-bug-in-raft-2015"): "changing-members-and-leaders",
-}
-"""Links to steps that another lesson now teaches. With ``former_names``, both would share their progress."""
 
 
 @attrs.frozen
@@ -149,7 +148,9 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
         for found in lessons_in(folder):
             known.setdefault(name_of(found), found)
     wanted = name_of(path) if name.endswith(LESSON_SUFFIX) else name
-    wanted = _MOVED_STEPS.get((wanted, step), wanted)
+    for summary in shipped_summaries() if step else ():
+        if f"{wanted}#{step}" in summary.former_links:
+            return summary.path
     if found_by_name := known.get(wanted) or generated_lesson(wanted):
         return found_by_name
     parts = {

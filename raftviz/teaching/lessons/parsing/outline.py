@@ -25,7 +25,8 @@ from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
-    "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide",
+    "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide", "needs",
+    "former_links",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
@@ -298,6 +299,10 @@ class LessonSummary:
     """The ids of the lesson and its steps. The ids of its questions are missing."""
     counts_moves: bool = False
     """See ``ChallengeRules``."""
+    needs: str = ""
+    """For a hunt, the name of the last lesson that teaches a rule which the hunt needs."""
+    former_links: tuple[str, ...] = ()
+    """Links such as ``lesson#step`` to steps that have moved here. Unlike ``former_names``, they share no progress."""
 
     @property
     def steps(self) -> int:
@@ -359,4 +364,6 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
         head.is_challenge,
         ids,
         head.has("moves"),
+        head.words("needs", ""),
+        head.several("former_links", "[split-votes#summary]"),
     )

@@ -135,6 +135,12 @@ class Course:
             chapters.setdefault(summary.part, []).append(self._item(summary))
         return chapters
 
+    @property
+    def needed_lessons(self) -> dict[str, CourseItem]:
+        """The lesson that each hunt needs, by the name of the hunt."""
+        lessons = {item.ids.name: item for item in self.lessons}
+        return {hunt.name: lessons[hunt.needs] for hunt in self._shipped if hunt.needs in lessons}
+
     def next_step(self, last_opened: str, *, is_leaving: bool = False) -> CourseItem | None:
         """Return what the student should do next, or None if nothing is left.
 

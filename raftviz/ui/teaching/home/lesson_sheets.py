@@ -42,27 +42,6 @@ _COURSE = LEARN, "Learn Raft"
 _TOPICS = {BUG_HUNTS: "Typical mistakes in code", FURTHER_TOPICS: "Histories, leases, luck"}
 """The optional chapters, which have their own sheets."""
 
-NEEDED_LESSONS = {
-    "two-leaders": 11,
-    "a-lost-command": 11,
-    "no-new-leader": 9,
-    "a-wrong-balance": 13,
-    "off-by-one": 9,
-    "election-timer": 9,
-    "sent-and-stored": 8,
-    "late-copies": 8,
-    "unchecked-entries": 8,
-    "old-entries": 8,
-    "unwritten-entries": 11,
-    "told-too-early": 8,
-    "four-servers": 7,
-    "different-commands": 10,
-}
-"""For each hunt, the number of the last lesson that teaches a rule which the hunt needs.
-
-The hunts have the same order here as in the chapter *Find the bug*.
-"""
-
 
 class LessonSheets:
     """Creates the sheets with the progress of the current student."""
@@ -95,9 +74,8 @@ class LessonSheets:
         ]
         due = sum(rule.mastery is Mastery.DUE for rule in standings(store, time.time()).values())
         practice = f"{counted(due, 'rule')} to repeat" if due else "Rounds and puzzles"
-        hunts = (
-            f"{counted(len(NEEDED_LESSONS), 'hunt')}, from lesson {min(NEEDED_LESSONS.values())} on"
-        )
+        first = min((item.number for item in course.needed_lessons.values()), default=1)
+        hunts = f"{counted(len(chapters[BUG_HUNTS]), 'hunt')}, from lesson {first} on"
         further = _TOPICS[FURTHER_TOPICS]
         entrances = (
             (PRACTICE, "Practice", practice),
@@ -131,8 +109,8 @@ class LessonSheets:
         course, tiles = Course(self._progress.store), []
         for item in course.chapters[title]:
             tiles.append(tile := self._tile(_read(item)))
-            if number := NEEDED_LESSONS.get(item.name):
-                needs = f"Needs lesson {course.lessons[number - 1].numbered_title}"
+            if needed := course.needed_lessons.get(item.name):
+                needs = f"Needs lesson {needed.numbered_title}"
                 tile.about.setText(needs)
                 tile.setAccessibleDescription(f"{needs}. {item.state}")
             if not item.is_finished:

@@ -10,7 +10,6 @@ from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.home.lesson_sheets import NEEDED_LESSONS
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, complete_steps
 
 
@@ -21,8 +20,9 @@ def suggested(store: ProgressStore, last_opened: object = "") -> tuple[str, int]
 
 @pytest.mark.usefixtures("shipped")
 def test_the_hunts_have_their_order_and_each_needs_a_lesson() -> None:
-    hunts = Course(ProgressStore()).chapters["Find the bug"]
-    assert [hunt.name for hunt in hunts] == [*NEEDED_LESSONS]
+    course = Course(ProgressStore())
+    needed = [course.needed_lessons[hunt.name].number for hunt in course.chapters["Find the bug"]]
+    assert needed == [11, 11, 9, 13, 9, 9, 8, 8, 8, 8, 11, 8, 7, 10]
 
 
 def test_a_new_student_starts_with_the_first_lesson() -> None:
