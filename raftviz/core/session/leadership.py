@@ -1,13 +1,6 @@
-"""Find the leader that can commit, and play the elections and copies that timers would cause."""
+"""Find the leader that can commit, and the servers that could replace it."""
 
-from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.apply import play_move
-from raftviz.core.sim.actions.possible_moves import (
-    connected_members,
-    election_attempts,
-    reachable,
-    whole_copy,
-)
+from raftviz.core.sim.actions.possible_moves import connected_members
 from raftviz.core.sim.world import World
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader
@@ -40,15 +33,3 @@ def best_candidates(world: World) -> list[int]:
         reverse=True,
     )
     return [server.id for server in servers]
-
-
-def play_election(world: World, candidate: int) -> None:
-    """On the whiteboard, let a server time out and ask all members that it reaches."""
-    for _ in election_attempts(world, candidate):
-        play_move(world, acts.Elect(candidate, connected_members(world, candidate) or None))
-
-
-def copy_to_all(world: World, leader: int) -> None:
-    """On the whiteboard, let a leader send AppendEntries to all servers that it reaches."""
-    if followers := reachable(world, acts.Copy, leader):
-        play_move(world, whole_copy(world, leader, followers))

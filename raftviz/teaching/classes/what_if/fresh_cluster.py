@@ -4,9 +4,9 @@ from collections.abc import Callable
 
 import attrs
 
-from raftviz.core.session.leadership import copy_to_all, play_election
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
+from raftviz.core.sim.actions.possible_moves import connected_members, election_attempts, reachable
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.server_settings import settings_of, with_timers
@@ -43,8 +43,10 @@ def fresh_cluster(settings: Settings, servers: int, *, is_whiteboard: bool) -> M
     world = World.at(new_history(fresh))
     if is_whiteboard:
         play_move(world, acts.Whiteboard(is_on=True))
-        play_election(world, 1)
-        copy_to_all(world, 1)
+        for _ in election_attempts(world, 1):
+            play_move(world, acts.Elect(1, connected_members(world, 1) or None))
+        if followers := reachable(world, acts.Copy, 1):
+            play_move(world, acts.Copy(1, followers))
     else:
         play_move(world, acts.Timeout(1))
         run_to(world, lambda _: leader_of(world.hosts) and is_quiet(world))
