@@ -8,6 +8,7 @@ import attrs
 
 from raftviz.core.explain.action_text import ACTION_LABEL
 from raftviz.core.explain.milestone_text import milestone_words
+from raftviz.core.explain.moves.result_text import MoveResult, with_step_down
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.point import event_point, point_at, state_point
 from raftviz.core.session.bookmarks import Bookmark
@@ -144,12 +145,14 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
         waiting = () if is_before_vote else _waiting_clients(moment)
         return paragraph(state_point(shown).phrase, *waiting)
     told = moment_after(shown, told_news(moment).count)
-    sentence = event_point(told, harms).phrase
-    milestone = session.milestones.at(told.branch, told.count - 1)
+    number, sentence = told.count - 1, event_point(told, harms).phrase
+    milestone = session.milestones.at(told.branch, number)
     is_other = milestone and milestone.kind is not MilestoneKind.STEP_DOWN
-    if is_other and not move and steps_down(told.branch[told.count - 1]):
-        step_down = Milestone(told.count - 1, MilestoneKind.STEP_DOWN, Weight.TURN)
-        return paragraph(milestone_words(step_down, told).sentence, sentence)
+    if is_other and not move and steps_down(told.branch[number]):
+        words = milestone_words(Milestone(number, MilestoneKind.STEP_DOWN, Weight.TURN), told)
+        step_down = MoveResult(number, words.sentence)
+        result = with_step_down(MoveResult(number, sentence), step_down, told)
+        return paragraph(result.before, result.sentence)
     return sentence
 
 

@@ -19,6 +19,7 @@ from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_RESULT, Mishap
@@ -27,7 +28,7 @@ from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
-from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW
+from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW, LEAVE_CLUSTER
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
@@ -55,12 +56,23 @@ def move_result(move: PlayedMove) -> MoveResult:
     return next(_MoveTeller(move).results())
 
 
+def with_step_down(result: MoveResult, step_down: MoveResult, moment: Moment) -> MoveResult:
+    """Tell both in their order. Within an event, a leader steps down first, unless it commits its own removal."""
+    number, record = step_down.number, moment.branch[step_down.number]
+    # An effect on several servers has the number of its first event.
+    followers = result.effect.servers if result.effect and not result.effect.by_leader else ()
+    is_same_event = number == result.number or record.part in followers
+    if number < result.number or (is_same_event and not record.has(LEAVE_CLUSTER)):
+        return attrs.evolve(result, before=step_down.sentence)
+    sentence = result.sentence and paragraph(result.sentence, step_down.sentence)
+    return attrs.evolve(result, sentence=sentence)
+
+
 class _MoveTeller:
     def __init__(self, move: PlayedMove) -> None:
         self._move, self._moment = move, move.end
         self._hosts, self._naming = move.end.state.hosts, move.end.naming
         self._name = self._naming.mention
-        self._members_of = move.end.history.settings.cluster.configuration_of
         self._effects = merged(effects_since(move.first, move.end))
         self._received = [
             (number, record, record.event.flight.source)
@@ -89,25 +101,13 @@ class _MoveTeller:
         if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
             step_downs = [*map(self._told, self._of_leaders(MilestoneKind.STEP_DOWN))]
             for result in self._main_results():
-                yield self._with_step_down(result, step_downs[0]) if step_downs else result
+                yield with_step_down(result, step_downs[0], moment) if step_downs else result
             yield from step_downs
             yield from self._quiet_results()
         yield from self._heartbeat()
         yield from map(self._told, self._of_leaders(MilestoneKind.WIN))
         yield from (MoveResult(number) for number in reversed(self._changed_logs()))
         yield MoveResult(self._received[0][0] if self._received else move.first)
-
-    def _with_step_down(self, result: MoveResult, step_down: MoveResult) -> MoveResult:
-        """Tell both in their order. Within an event, a server reacts to a higher term first."""
-        number = step_down.number
-        is_deposed = self._moment.branch[number].has(why.STEP_DOWN)
-        # An effect on several servers has the number of its first event.
-        followers = result.effect.servers if result.effect and not result.effect.by_leader else ()
-        is_follower = self._moment.branch[number].part in followers
-        if number < result.number or (is_deposed and (number == result.number or is_follower)):
-            return attrs.evolve(result, before=step_down.sentence)
-        sentence = result.sentence and paragraph(result.sentence, step_down.sentence)
-        return attrs.evolve(result, sentence=sentence)
 
     def _main_results(self) -> Iterator[MoveResult]:
         move, moment, waiting = self._move, self._moment, [*self._old_term()]
