@@ -19,6 +19,7 @@ from raftviz.core.properties.event_changes import note_changes
 from raftviz.core.properties.properties import (
     BY_NAME,
     FIGURE_3,
+    LINEARIZABILITY,
     RESTATED_RULES,
     Property,
     Violation,
@@ -133,10 +134,10 @@ class Checker:
     ) -> None:
         """Store a violation. If the same violation was stored earlier, do nothing.
 
-        While students search for a bug, only the properties in Figure 3 are reported. The other properties
-        would reveal the cause.
+        While students search for a bug, only the properties in Figure 3 and wrong responses are reported.
+        The other properties would reveal the cause.
         """
-        if self.history.is_bug_hunt and raft_property not in FIGURE_3:
+        if self.history.is_bug_hunt and raft_property not in (*FIGURE_3, LINEARIZABILITY):
             return
         key = ("broken", raft_property.name, broken.servers, broken.index, broken.key)
         if facts.first(key, None, 0, number) is None:

@@ -64,12 +64,14 @@ class DetailChange:
     hidden: Details = frozenset()
     named: Details = frozenset()
     """Those of the shown details that an author has asked for by name."""
+    introduced: Details = frozenset()
+    """The details that earlier steps of the lesson have shown."""
 
     def then(self, later: "DetailChange") -> "DetailChange":
         """Return both changes as one. If they name the same detail, the later one decides."""
         shown, hidden = self.shown - later.hidden, self.hidden - later.shown
-        named = self.named - later.hidden
-        return DetailChange(shown | later.shown, hidden | later.hidden, named | later.named)
+        named = (self.named - later.hidden) | later.named
+        return DetailChange(shown | later.shown, hidden | later.hidden, named, self.introduced)
 
     def applied_to(self, level: Details) -> Details:
         """Return the details to show. A class that does not know terms gets no advanced details either."""

@@ -273,10 +273,10 @@ def red_notes(window) -> list[str]:
     return [words for note in notes for words in note.lines[: note.harm_lines]]
 
 
-def test_only_the_column_tells_a_harm(window, cause_harm) -> None:
+def test_the_column_and_the_card_tell_a_harm(window, cause_harm) -> None:
     cause_harm()
     assert line(window).label.property("harm")
-    assert not red_notes(window)
+    assert len(red_notes(window)) == 1
 
 
 def test_a_card_keeps_the_reason_for_its_vote(window, cause_harm) -> None:
@@ -289,7 +289,7 @@ def test_a_card_keeps_a_note_that_the_author_quotes(window, cause_harm) -> None:
     assert len(red_notes(window)) == 1
 
 
-def test_all_tools_bring_back_the_notes_on_a_harm(window, cause_harm) -> None:
+def test_all_tools_keep_the_notes_on_a_harm(window, cause_harm) -> None:
     cause_harm()
     window.layouts.toggle_tools()
     assert red_notes(window)

@@ -16,6 +16,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_pages import longest_log
+from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
@@ -168,10 +169,15 @@ def test_an_earlier_passenger_appears_only_if_mentioned(stage: Stage, sentence: 
     assert len(stage.canvas.picture.clients) == len(stage.logs.table.receipts) == count
 
 
-def test_only_indexes_that_change_are_shown(stage: Stage):
+def test_the_room_beside_the_tiles_holds_the_longest_word(stage: Stage):
+    show_last(stage, slide_of(BOOKED, sentence="See the commitIndex."))
+    assert 20 * (cards_outline([stage.logs.table]).needs.note - 0.5) > text_width("commitIndex", 20)
+
+
+def test_all_followers_show_their_indexes(stage: Stage):
     copy = 'request "book Bob" to S1 from C2; copy S1 -> S2'
     show_last(stage, slide_of(BOOKED, copy, moment="show: indexes"))
-    assert [row.server for row in stage.logs.table.rows if row.pointers] == [2]
+    assert [row.server for row in stage.logs.table.rows if row.pointers] == [2, 3]
 
 
 def test_a_leader_counts_its_copies_in_words(stage: Stage):

@@ -54,6 +54,7 @@ class Secrecy:
     given: Details = frozenset()
     withheld: Details = frozenset()
     withheld_by_step: Details = frozenset()
+    introduced: Details = frozenset()
     needs: Needs = NO_NEEDS
 
     # The answers that need no rule.
@@ -226,6 +227,23 @@ class Secrecy:
         """Whether tiles are neutral because of a question, and not because commits are not taught yet."""
         is_taught = "commits" not in self.withheld or self.hides_clients
         return self.hides_conclusions and is_taught and not self.shows_known_commits
+
+    @property
+    def says_commits_hidden(self) -> bool:
+        """Whether the key explains neutral tiles. Students who have seen solid ones would suspect a loss."""
+        were_shown = not self.introduced.isdisjoint(("commits", "commit_index"))
+        return self.question_hides_commits or (were_shown and not self.shows_known_commits)
+
+    @property
+    def says_row_hidden(self) -> bool:
+        """Whether to say that the committed log is hidden, although tiles are solid or pale."""
+        is_known = "commits" in self.introduced or "commits" not in self.withheld
+        return is_known and self.shows_known_commits and not self.shows_commits
+
+    @property
+    def says_values_hidden(self) -> bool:
+        """Whether the key says that state machines are hidden, if the cards have none."""
+        return self.hides_conclusions and self.withheld.isdisjoint(("values", "commits"))
 
     @property
     def shows_saving(self) -> bool:

@@ -26,6 +26,7 @@ def of_step(
         details=change.applied_to(level),
         given=given,
         withheld=change.hidden,
+        introduced=change.introduced,
         withheld_by_step=withheld_by_step,
         precedes_terms="terms" in change.hidden,
         needs=needs,

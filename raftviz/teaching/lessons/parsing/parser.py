@@ -260,7 +260,8 @@ class _LessonReader:
             title = " ".join(tokens[heading + 1].content.split("\n"))
             line = first + _lines_of(tokens[heading])[0] + 1
             blocks = [tokens[at] for at in parts[number + 1 : following]]
-            yield _step(title, line, [*self._blocks(blocks, first)], details)
+            yield (step := _step(title, line, [*self._blocks(blocks, first)], details))
+            details = attrs.evolve(details, introduced=details.introduced | step.details.shown)
 
     def _blocks(self, tokens: list[Token], first: int) -> Iterator[Block]:
         """Yield the blocks of a step, such as paragraphs and tasks.

@@ -54,6 +54,8 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     """Whether a request only names the entry. Then its term is bold, and its text is small."""
     shorter: tuple[str, ...] = ()
     """The texts that replace the text of a change of the members if the tile is too narrow."""
+    is_sample: bool = False
+    """Whether the tile stands in the key. It has a term's color, because receipts and values are gray."""
 
 
 def tile_text(entry: Entry) -> str:
@@ -96,14 +98,25 @@ def corner_of(box: Box) -> float:
     return min(box.w, box.h) / 6
 
 
+def fill_and_ink(term: int, commit: Commitment, theme: Theme) -> tuple[str, str]:
+    """Return the colors of the area and of the text of a tile or a snapshot."""
+    colors = theme.term(term)
+    if commit == "known":
+        return colors.solid if term else theme.muted, colors.on_solid
+    if commit == "hidden":
+        return theme.surface, theme.text
+    if theme.dark:  # White text on any clear color would look solid.
+        return blend(colors.fill, theme.window, 0.65), blend(colors.line, theme.text, 0.25)
+    return colors.fill, colors.on_fill
+
+
 def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw an entry in the colors of its term. It is hatched while it is not on disk."""
-    colors, width = theme.term(look.term), theme.stroke
-    fill, line, ink = colors.fill, colors.line, colors.on_fill
-    if look.commit == "known":
-        fill, ink = colors.solid if look.term else theme.muted, colors.on_solid
-    elif look.commit == "hidden":
-        fill, ink, width = theme.surface, theme.text, (1 if look.is_struck else 2) * width
+    term = 1 if look.is_sample else look.term
+    colors, (fill, ink) = theme.term(term), fill_and_ink(term, look.commit, theme)
+    line, width = colors.line, theme.stroke
+    if look.commit == "hidden" and not look.is_struck:
+        width *= 2
     if look.is_harmed:
         line, width = theme.broken, max(3.0, box.h / 16)
     inner = box.grown(-width / 2, -width / 2)

@@ -234,9 +234,11 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
         first = chips[0][2]
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
     for value, (title, text), chip in chips:
-        edge, ink = (theme.broken,) * 2 if value.is_harmed else (theme.muted, theme.text)
-        stroke = Stroke(edge, (1 + value.is_harmed) * theme.stroke)
-        yield Figure(rounded(chip.grown(0, -1), min(chip.h / 3, 0.7 * size)), stroke, theme.surface)
+        # With a border, a value would look like an entry that is not known as committed.
+        stroke, fill, ink = None, blend(theme.surface, theme.muted, 0.13), theme.text
+        if value.is_harmed:
+            stroke, fill, ink = Stroke(theme.broken, 2 * theme.stroke), theme.surface, theme.broken
+        yield Figure(rounded(chip.grown(0, -1), min(chip.h / 3, 0.7 * size)), stroke, fill)
         line, half = chip.grown(-2, 0), min(0.68 * size, 0.22 * chip.h) * bool(title)
         if title:
             yield typeface.in_box(title, line.moved(0, -half), size, theme.muted)

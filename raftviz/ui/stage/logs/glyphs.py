@@ -3,7 +3,7 @@
 from itertools import starmap
 
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_ring
-from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, fill_and_ink, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -102,11 +102,12 @@ def _heartbeat(box: Box, ink: str, theme: Theme) -> Drawing:
 def _block(look: pieces.BlockLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     inner, size = box.grown(-1, -1), look.size
     outline = Stroke(theme.term(look.term).line, (2 if look.term else 1) * theme.stroke)
-    yield Figure(rounded(inner, corner_of(inner)), outline, theme.window)
+    fill, ink = fill_and_ink(look.term, look.commit, theme)
+    yield Figure(rounded(inner, corner_of(inner)), outline, fill)
     title = cards.first_fitting(look.titles, size, box.w - 6, typeface)
     texts = (text for (text,) in wordings((look.values,)))
     lines = tuple(filter(None, (title, cards.first_fitting(texts, size, box.w - 8, typeface))))
-    yield from _lines(lines, box.grown(-2, 0), size, theme.text, typeface)
+    yield from _lines(lines, box.grown(-2, 0), size, ink, typeface)
 
 
 def _fold(look: pieces.FoldLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

@@ -80,14 +80,20 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     marks = TileMarks(has_terms=table.has_terms, has_commands=table.has_commands)
     label = BAND_LABEL if table.has_roles else (BAND_LABEL[0], "")
     ends = committed.last_index, table.used_index
+    row = ScenePart(
+        committed_pieces, (grid, lines.committed, committed, marks, label, table.committed_changes)
+    )
     return (
         ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
-        ScenePart(
-            committed_pieces,
-            (grid, lines.committed, committed, marks, label, table.committed_changes),
-        ),
+        ScenePart(_hidden_row, (grid, lines.indexes)) if table.hides_committed_row else row,
         ScenePart(receipt_pieces, (grid, whole, kept, table.used_index)),
     )
+
+
+def _hidden_row(grid: LogGrid, line: Box) -> Iterator[Piece]:
+    size, box = grid.shape.small, line._replace(x=2, w=grid.shape.left - 2)
+    words = fitting(("committed log hidden", "row hidden"), size, box.w - 2)
+    yield Piece(TextLook(words, size, align=-1), box)
 
 
 def committed_tiles(table: LogsTable, grid: LogGrid) -> dict[CommittedLook, Box]:

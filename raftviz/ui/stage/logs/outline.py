@@ -1,7 +1,6 @@
 """The room that the cards need at any stop of a slide, so that all its stops share one grid."""
 
 from collections.abc import Sequence
-from itertools import chain
 
 import attrs
 from msgspec.structs import replace
@@ -27,15 +26,6 @@ class CardsOutline:
 
     whole: LogsTable
     needs: CardNeeds
-    steady: frozenset[int] = frozenset()
-    """The followers whose nextIndex and matchIndex are left out, because only those of others change."""
-
-    def shown(self, table: LogsTable) -> LogsTable:
-        """Return a table without the indexes of the ``steady`` followers."""
-        rows = (
-            replace(row, pointers=()) if row.server in self.steady else row for row in table.rows
-        )
-        return attrs.evolve(table, rows=tuple(rows))
 
     def covers(self, table: LogsTable) -> bool:
         """Return whether a table has room. A run that goes beyond the stops can need more."""
@@ -81,11 +71,11 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     has_band = _needs_band(tables)
     if has_band:
         head = max(head, *[_width(words) + 1 for words in BAND_LABEL])
-    lines = chain(
-        (row.note.lines for row in rows if row.note),
-        (row.facts + row.machine_facts for row in rows),
-    )
-    line = min(max(_width(" · ".join(parts)) for parts in lines), _LONGEST_LINE)
+    lines = [" · ".join(row.note.lines) for row in rows if row.note]
+    lines += [" · ".join(row.facts + row.machine_facts) for row in rows]
+    line = min(max(map(_width, lines)), _LONGEST_LINE)
+    # Beside the tiles, a note has two lines, but no word can be broken.
+    beside = max([line / 2 + 2, *[_width(word) + 1 for word in " ".join(lines).split()]])
     is_useful = len(whole.rows) <= FEW_SERVERS or any(table.is_machine_topic for table in tables)
     needs = CardNeeds(
         head,
@@ -94,11 +84,11 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
         max(map(_lines_below, rows)),
         max(2 if has_band else 1, *map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
-        note=0 if any(row.pointers or row.incoming for row in rows) else line / 2 + 2,
+        note=0 if any(row.pointers or row.incoming for row in rows) else beside,
     )
     if least:
         needs = CardNeeds._make(map(max, needs, least))
-    return CardsOutline(whole, needs, _steady_followers(rows))
+    return CardsOutline(whole, needs)
 
 
 def _needs_band(tables: Sequence[LogsTable]) -> bool:
@@ -152,13 +142,3 @@ def _heading_lines(table: LogsTable) -> int:
     if table.receipts or table.harm.receipts:
         return 3
     return 2 if table.committed.last_index else 1
-
-
-def _steady_followers(rows: Sequence[LogRow]) -> frozenset[int]:
-    values: dict[int, set[object]] = {}
-    for row in rows:
-        if row.pointers:
-            values.setdefault(row.server, set()).add(row.pointers)
-    steady = {server for server, found in values.items() if len(found) == 1}
-    reading = {row.server for row in rows if "read_index" in dict(row.pointers)}
-    return frozenset(steady - reading if len(steady) < len(values) else ())

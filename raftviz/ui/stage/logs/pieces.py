@@ -12,7 +12,7 @@ import msgspec
 
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.answer_mark import AnswerMark
-from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.base.theme.entry_tile import Commitment, TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.notes import RowNote
@@ -133,6 +133,7 @@ class BlockLook(msgspec.Struct, frozen=True, gc=False):
     size: int
     term: int = 0
     values: str = ""
+    commit: Commitment = "hidden"
 
 
 class FoldLook(msgspec.Struct, frozen=True, gc=False):

@@ -187,7 +187,7 @@ def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
     if marks.has_terms:
         last += f", {short_terms(f't{term}')}"
     titles = f"snapshot to {last}", f"snapshot {last}", *titles
-    return Piece(BlockLook(titles, size, term, body.state), box)
+    return Piece(BlockLook(titles, size, term, body.state, commitment(index, body.known)), box)
 
 
 def _stub(shape: RowShape) -> int:

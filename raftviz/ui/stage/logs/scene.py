@@ -35,14 +35,16 @@ from raftviz.ui.stage.logs.tile_marks import tile_marks
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogsTable
 
-_KNOWN = TileLook(0, has_term=False, commit="known")
-_OPEN = TileLook(0, has_term=False, commit="open")
-_HIDDEN = TileLook(0, has_term=False, commit="hidden")
+_KNOWN = TileLook(0, has_term=False, commit="known", is_sample=True)
+_OPEN = replace(_KNOWN, commit="open")
+_HIDDEN = replace(_KNOWN, commit="hidden")
+_HIDDEN_VALUES = TextLook("", 12)
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
     _HIDDEN: ("commits are hidden for now", "commits hidden"),
+    _HIDDEN_VALUES: ("state machines are hidden", "values hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
@@ -146,6 +148,8 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
+    if known and table.hides_values:
+        groups.append((_HIDDEN_VALUES,))
     has_heartbeats = has_ring and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))

@@ -141,8 +141,6 @@ class LogsView(PaintedArea):
         self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
         if self.outline and self.table.you:
             self.table = with_all_servers(self.table, frame.state)
-        elif self.outline and not self._picked:
-            self.table = self.outline.shown(self.table)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
             self.table = with_candidacies(

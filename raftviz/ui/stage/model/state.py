@@ -146,12 +146,12 @@ class StageState:
         return self.setting.kept_at(self.moment, self.cluster)
 
     def tells(self, detail: DetailId) -> bool:
-        """Return whether a card has this note on an event or a harm. In a lesson, the author must quote it."""
+        """Return whether a note is wanted in any case. In a lesson, the author must quote it."""
         return not self.setting.is_quiet or self.kept.has(detail)
 
 
 def quieted(state: StageState) -> StageState:
-    """Return the state for a lesson, whose column tells events, harm and bugs. The badge only counts the bugs."""
+    """Return the state for a lesson, whose column tells events and bugs. The badge only counts the bugs."""
     secrecy, badge = state.moment.secrecy, state.setting.bug_words
     if badge and not (secrecy.features("bugs") or state.kept.has(("bugs",))):
         badge = badge[-1:]

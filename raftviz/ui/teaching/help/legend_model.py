@@ -144,7 +144,7 @@ cell:harmed | Entries in conflict | Red entries contradict each other, or the re
 cell:fold | Folded entries | Scroll to see these entries. If a log ends among them, the text shows
     its last index.
 cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries. The block shows
-    the last index and term, and the values.
+    the last index and term, and the values. It is solid, because all its entries are committed.
 snapshot:part | Partial snapshot | A bar shows how much of the leader's snapshot has arrived.
 cell:memory | Only in memory | A hatched tile: the entry is not on the server's disk yet. If the
     server crashed now, the entry would be lost.

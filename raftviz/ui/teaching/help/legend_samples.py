@@ -142,7 +142,7 @@ SAMPLES: dict[str, Sample] = {
     "cell:struck": (_tile(commit="hidden", is_struck=True),),
     "cell:harmed": (_tile(-26, is_harmed=True), _tile(26, term=3, text="x=2", is_harmed=True)),
     "cell:fold": (Piece(FoldLook(12), _TILE),),
-    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1"), _TILE.grown(24, 0)),),
+    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1", "known"), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
     "line:waits": (Piece(TextLook("needs 1 more", 12, "text", bold=True), _TILE.grown(30, 0)),),
     "line:voters": (Piece(TextLook("members: S1 S2", 12), _TILE.grown(30, 0)),),

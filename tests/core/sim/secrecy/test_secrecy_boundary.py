@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-INPUTS = {"phase", "details", "given", "withheld", "needs"}
+INPUTS = {"phase", "details", "given", "withheld", "introduced", "needs"}
 
 SOURCES = {
     "secrecy_of", "without_answers", "of_lesson", "of_step", "of_slide", "of_story", "NO_SECRETS",

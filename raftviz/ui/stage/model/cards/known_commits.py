@@ -7,9 +7,8 @@ from raftviz.ui.stage.model.state import StageState
 
 
 def known_commit(state: StageState, host: Host) -> int | None:
-    """Return the commit index of a server, or None if it is hidden or not recorded. Students know their own."""
-    is_own = host.id == state.moment.staging.own_server and "commits" in state.details
-    if not (is_own or state.moment.secrecy.shows_known_commits) or "commit_index" in host.unknown:
+    """Return the commit index of a server, or None if it is hidden or not recorded."""
+    if not state.moment.secrecy.shows_known_commits or "commit_index" in host.unknown:
         return None
     if host.status is CRASHED:
         # A crash erases the commit index, but a snapshot contains only committed entries (§7).

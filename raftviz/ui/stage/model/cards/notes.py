@@ -55,7 +55,10 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
         return RowNote(news) if news else None
     harm = state.harm.notes_of(host.id) if state.harm.notes else ()
     if harm and not state.tells(("harm", host.id)):
-        harm = ()
+        # A lesson omits a harm only if its words are not taught yet, or displace what the author quotes.
+        displaced = *news, *waits_of(state, host)
+        if state.moment.secrecy.precedes_terms or state.kept.has(("note", displaced)):
+            harm = ()
     if mistake := mistake_values(state.moment, host.id).get("note"):
         harm += (for_display(str(mistake)[:_LONGEST_MISTAKE]),)
     is_brief = state.has_brief_notes

@@ -162,7 +162,9 @@ class LogsTable:
     has_facts: bool = False
     """Whether this run, this step or the selection uses the first line below the logs."""
     hides_commits: bool = False
-    """Whether the tiles are neutral only because a question is open."""
+    """Whether the tiles are neutral because a question or a step hides commits."""
+    hides_committed_row: bool = False
+    hides_values: bool = False
     counted_indexes: tuple[int, ...] = ()
     """The indexes that the tallies on the ring name."""
     committed_changes: CommittedChanges = ()
@@ -324,7 +326,9 @@ def logs_table(
         bug_words=state.setting.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
         committed_changes=committed_changes(moment) if has_commits else (),
-        hides_commits=state.moment.secrecy.question_hides_commits,
+        hides_commits=moment.secrecy.says_commits_hidden,
+        hides_committed_row=moment.secrecy.says_row_hidden and bool(extent.last_index),
+        hides_values=not title and moment.secrecy.says_values_hidden,
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     )
 
@@ -396,6 +400,9 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         has_commits="commits" in details,
         has_roles="roles" in details,
         has_facts=uses_facts(state),
+        # On a slide, a key would change the size of all texts.
+        hides_commits=state.moment.secrecy.says_commits_hidden
+        and not (state.moment.secrecy.shows_own_commits or state.has_brief_notes),
     )
 
 
