@@ -113,7 +113,7 @@ def test_if_one_vote_has_no_room_no_card_shows_its_vote(change):
     assert drawn_votes(table, LogsRoom(480, 440)) == [""] * 3
 
 
-@pytest.mark.parametrize("detail", ["votes", "voted_for"])
+@pytest.mark.parametrize("detail", ["votes", "voted_for", "roles"])
 def test_each_card_says_that_a_question_hides_its_vote(detail):
     moment = start_lesson(f"# Ask\n```{{watch}}\nhide: {detail}\n```\n{QUESTION}").session.moment
     assert [row.head.vote for row in table_at(moment).rows] == [heads.HIDDEN_VOTE] * 3

@@ -14,6 +14,9 @@ from raftviz.core.sim.units import NEVER
 
 UNNAMED_PROPERTY = "A guarantee"
 
+_TOLD_BY_VOTES: Details = frozenset({"voted_for", "roles", "other_servers"})
+"""The votes on the cards name other servers, and reveal the leader."""
+
 _RESULTS: Details = frozenset({"votes", "commits"})
 
 
@@ -158,7 +161,7 @@ class Secrecy:
     @property
     def shows_votes(self) -> bool:
         """Whether each card shows the vote that its server has. A deciding server needs its own."""
-        is_allowed = "voted_for" not in self.withheld or self.phase is _DECIDING
+        is_allowed = self.withheld.isdisjoint(_TOLD_BY_VOTES) or self.phase is _DECIDING
         return "voted_for" in self.details or ("votes" in self.details and is_allowed)
 
     @property

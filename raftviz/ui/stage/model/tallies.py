@@ -54,6 +54,7 @@ class Tally(NamedTuple):
     rows: tuple[TallyRow, ...]
     hides_need: bool = False
     entry_index: int = 0
+    counts_repeats: bool = False
 
     @property
     def title(self) -> str:
@@ -185,7 +186,7 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     arriving = _arriving_copies(moment, count)
     senders = {host.id: host.id} | {at: _sender(moment, host.id, count, end, at) for at in others}
     index = count.number if count.what is Counted.COPIES else 0
-    tally = Tally(host.id, label_of(count), (), hides_need, index)
+    tally = Tally(host.id, label_of(count), (), hides_need, index, not count.is_plain)
     rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
         names = tuple([moment.naming.name(senders[at]) for at in senders if at in group.agreed])

@@ -107,6 +107,12 @@ def test_a_tally_without_its_empty_slots_is_only_drawn_with_the_words_so_far(scr
         assert sum("so far" in str(it.key) for it, _, _ in shapes.tallies(signs)) == len(signs)
 
 
+def test_a_narrow_ring_names_a_voter_that_counts_twice():
+    script = with_variant(f"{ASKS}; reach S1 -> S2", "votes_counted_not_set")
+    (sign,) = ring_at(now(run_of(script)), (270.0, 535.0)).tallies
+    assert sign.form.has_names
+
+
 def test_a_question_shows_who_has_agreed_but_no_empty_slots():
     assert words_after(ASKS, secrecy=OPEN_QUESTION) == ["“votes so far”: S1, S2"]
 
