@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons.running.attempts import history_since
-from raftviz.ui.base.qt.announcements import announce_news, visible_texts
+from raftviz.ui.base.qt.announcements import TwoPartText, announce_news, visible_texts
 from raftviz.ui.base.qt.reader_events import is_reader_active
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import MARKING_KEYS
@@ -142,11 +142,12 @@ class Announcer(QObject):
 
     def _without_repeats(self, text: str, known: list[str]) -> str:
         """Omit the keys after the first question, and the known answer after a verdict."""
-        if text.endswith(MARKING_KEYS):
+        if not isinstance(text, TwoPartText):
+            return text
+        if text.addition == MARKING_KEYS:
             has_told, self._has_told_marking = self._has_told_marking, True
-            return text.removesuffix(MARKING_KEYS) if has_told else text
-        verdict, _, answer = text.partition(". ")
-        return verdict if answer in known else text
+            return text.main if has_told else text
+        return text.main if text.addition in known else text
 
     def _new_result(self, controller: SessionController, sentence: str) -> str:
         """Return the sentence about the last event if it must be announced now, or else an empty text."""

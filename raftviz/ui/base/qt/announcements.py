@@ -44,6 +44,20 @@ def _send(source: QWidget, text: str) -> None:
         QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(source, text))
 
 
+class TwoPartText(str):
+    """The text of a label, whose ``addition`` can be omitted if the user has heard it before."""
+
+    __slots__ = ("addition", "main")
+    main: str
+    addition: str
+
+
+def name_in_parts(label: QLabel, main: str, addition: str) -> None:
+    """Give a label an accessible name, for which ``visible_texts`` yields a ``TwoPartText``."""
+    label.setAccessibleName(f"{main} {addition}".strip())
+    label.setProperty("spoken_parts", [main, " ".join(addition.split())])
+
+
 def visible_texts(widget: QWidget) -> Iterator[str]:
     """Yield the plain text of each visible label in a widget. A label's accessible name replaces its text."""
     if not widget.isVisible() or widget.property(UNSPOKEN):
@@ -51,7 +65,11 @@ def visible_texts(widget: QWidget) -> Iterator[str]:
     if isinstance(widget, QLabel) and (text := widget.text()):
         if widget.property("html"):
             text = QTextDocumentFragment.fromHtml(text).toPlainText()
-        yield " ".join((widget.accessibleName() or text).split())
+        text = " ".join((widget.accessibleName() or text).split())
+        if parts := widget.property("spoken_parts"):
+            text = whole = TwoPartText(text)
+            whole.main, whole.addition = parts
+        yield text
     children = [child for child in widget.children() if isinstance(child, QWidget)]
     for child in sorted(children, key=QWidget.y):
         yield from visible_texts(child)

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import isValid
 
 from raftviz.core.session.selection import Picked
+from raftviz.ui.base.qt.announcements import name_in_parts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_question import PictureQuestion, Reach
 from raftviz.ui.base.session.selector import SessionSelector
@@ -75,7 +76,7 @@ class _Instruction(QLabel):
 
     def __init__(self, text: str) -> None:
         super().__init__(text, wordWrap=True, textFormat=Qt.TextFormat.PlainText)
-        self.setAccessibleName(f"{text} {MARKING_KEYS}")
+        name_in_parts(self, text, MARKING_KEYS)
         self.setProperty("tone", "muted")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
 

@@ -10,7 +10,7 @@ from raftviz.core.sim.decisions.decision import BY_INDEX, COMMIT, DELETE, OpenDe
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.ui.base.qt.announcements import announce
+from raftviz.ui.base.qt.announcements import announce, name_in_parts
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.explained_event import DECISION_CAPTION
 from raftviz.ui.base.session.picture_form import PictureAnswers, PictureForm
@@ -129,8 +129,8 @@ def verdict_label(line: str, *, is_right: bool | None = None) -> QLabel:
     label = text_label(line, tone="good" if is_right else "broken", scale=PROSE_SCALE)
     label.setAccessibleDescription("Correct" if is_right else "Not correct")
     # Screen readers can skip the tick and the cross.
-    words = line.lstrip("✓✗ ").removeprefix(f"{label.accessibleDescription()}.")
-    label.setAccessibleName(f"{label.accessibleDescription()}. {words}".strip())
+    verdict, answer = f"{label.accessibleDescription()}.", line.lstrip("✓✗ ")
+    name_in_parts(label, verdict, "" if answer == verdict else answer)
     return label
 
 
