@@ -22,10 +22,7 @@ from raftviz.teaching.classes.story_steps import STEP_NAME
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.model.need_words import (
-    needs_of_block,
-    needs_of_sentence,
-)
+from raftviz.teaching.lessons.model.need_words import needs_of_block, needs_of_sentence
 from raftviz.teaching.lessons.model.pointing import without_answers
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState

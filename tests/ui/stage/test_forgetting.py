@@ -14,9 +14,7 @@ from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Log
 from raftviz.raft.server import Persistent
-from raftviz.teaching.lessons.model.need_words import (
-    needs_of_sentence,
-)
+from raftviz.teaching.lessons.model.need_words import needs_of_sentence
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look

@@ -26,9 +26,7 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
-from raftviz.teaching.lessons.model.need_words import (
-    needs_of_block,
-)
+from raftviz.teaching.lessons.model.need_words import needs_of_block
 from raftviz.teaching.lessons.model.passages import passages_in
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.tools.experiments.studies import SliderStudy

@@ -73,8 +73,6 @@ NEED_WORDS = (
               "“applied”, “lastApplied”", "State machines say up to which entry they have applied."),
     NeedWords("members", _ON_PICTURE, r"(?i)\b(?:members|voters)\b",
               "“members”, “voters”", "Cards keep their members after a change."),
-    NeedWords("vote", _ON_PICTURE, r"(?i)\bvote(?:s|d|dFor)?\b",
-              "“vote”, “votes”, “voted”, “votedFor”", "Cards keep their votes."),
     NeedWords("repeat", _ON_PICTURE, r"(?i)\b(?:session|skipped)\b|'s request\b",
               "“session”, “skipped”, “Bob's request”", "The note on a skipped request stays."),
     NeedWords("name", Place.QUESTION | Place.SLIDE, r"\b(?![a-z\d])(\w+)",

@@ -56,9 +56,7 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
-from raftviz.teaching.lessons.model.need_words import (
-    booked_names,
-)
+from raftviz.teaching.lessons.model.need_words import booked_names
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.challenge_rules import read_rules

@@ -1,6 +1,6 @@
 """Finds the details that stay on the stage because a step or a slide needs them.
 
-The stage omits a detail that no longer matters, such as the votes of a finished election. Before it does,
+The stage omits a detail that no longer matters, such as a client that was served earlier. Before it does,
 the model asks for the id of this detail. Only a pointer that quotes the picture is compared with wordings.
 """
 
@@ -18,13 +18,12 @@ from raftviz.ui.stage.model.detail_words import (
     member_wordings,
     repeat_wordings,
     value_text,
-    vote_words,
 )
 from raftviz.ui.stage.model.servers import Surroundings
 
 DetailId = (
     tuple[Literal["bugs", "commit_index", "members", "sessions"]]
-    | tuple[Literal["applied", "harm", "vote"], int]  # with the server
+    | tuple[Literal["applied", "harm"], int]  # with the server
     | tuple[Literal["repeat"], int]  # with the index of the entry
     | tuple[Literal["value"], int, str]  # with the server and the key
     | tuple[Literal["client"], ClientState]
@@ -82,9 +81,6 @@ class KeptDetails(msgspec.Struct, frozen=True):
                 texts = applied_wordings(hosts[detail[1]].server.last_applied)
             case "harm":
                 texts = around.harm.notes_of(detail[1])
-            case "vote":
-                vote = vote_words(moment, hosts[detail[1]], around.details)
-                texts = (vote,)
             case "repeat":
                 texts = "'s request", *repeat_wordings(detail[1])
             case "value":

@@ -5,15 +5,13 @@ import pytest
 
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.secrecy.rules import Secrecy
-from raftviz.teaching.lessons.model.need_words import (
-    needs_of_sentence,
-)
+from raftviz.teaching.lessons.model.need_words import needs_of_sentence
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.logs.tables import now
 
 SCRIPT = "cluster 3\ncrash S3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 200ms"
-FORGOTTEN = [("vote", 2), ("vote", 3), ("members",), ("applied", 1), ("repeat", 7), ("repeat", 8)]
+FORGOTTEN = [("members",), ("applied", 1), ("repeat", 7), ("repeat", 8)]
 ADDED = [("commit_index",), ("sessions",), ("value", 1, "x")]
 
 
@@ -25,11 +23,11 @@ def kept_with(secrecy):
 @pytest.mark.parametrize(
     ("words", "details"),
     [
-        ("S1", [("vote", 2), ("members",)]),
+        ("S1", [("members",)]),
         ("What is lastApplied?", [("applied", 1)]),
         ("#7", [("repeat", 7)]),
         ("x = 1", [("value", 1, "x")]),
-        ("devoted", []),
+        ("misapplied", []),
     ],
 )
 def test_words_keep_only_the_details_that_they_refer_to(words, details):

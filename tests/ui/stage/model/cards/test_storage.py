@@ -4,9 +4,7 @@ import pytest
 
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
-from raftviz.teaching.lessons.model.need_words import (
-    needs_of_sentence,
-)
+from raftviz.teaching.lessons.model.need_words import needs_of_sentence
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
