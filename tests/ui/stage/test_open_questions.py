@@ -97,7 +97,7 @@ HIDDEN_KEY = {
     "commits hidden",
     "hidden: who knows of a commit",
     "knowledge hidden",
-    "committed log hidden",
+    "committed: hidden",
 }
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 

@@ -409,17 +409,21 @@ def test_the_only_shown_server_takes_a_request_right_after_its_restart():
     assert [offer.server for offer in offers_of(session).all if offer.place == "write"] == [1]
 
 
-def after_a_decision():
+def after_a_decision(phase=Phase.PENDING):
     session = board(COMMITTED)
-    withheld = frozenset({"commit_index"})
-    secrecy = Secrecy(phase=Phase.PENDING, withheld=withheld)
+    withheld = frozenset({"commit_index", "values"})
+    secrecy = Secrecy(phase=phase, withheld=withheld)
     session.spoilers.staged = lambda: Staging(own_server=1)
     session.spoilers.of_lesson = lambda: secrecy
     return offers_of(session)
 
 
 def test_a_question_after_a_decision_hides_commits_on_all_cards():
-    assert [row.body.known for row in after_a_decision().table.rows] == [None] * 5
+    assert [row.body.known for row in after_a_decision(Phase.ASKED).table.rows] == [None] * 5
+
+
+def test_a_student_who_has_decided_still_sees_the_own_commits():
+    assert [row.body.known for row in after_a_decision().table.rows] == [1, None, None, None, None]
 
 
 def test_the_key_says_only_that_knowledge_is_hidden_below_the_committed_log():

@@ -32,7 +32,8 @@ def _hidden(moment) -> set[str]:
     is_asked = secrecy.hides_explanations or (
         secrecy.hides_conclusions and "commit_index" in secrecy.withheld
     )
-    if "commits" in shown and (secrecy.viewpoint or not is_asked):
+    knows_own = secrecy.viewpoint or moment.staging.own_server
+    if "commits" in shown and (knows_own or not is_asked):
         shown.add("commit_index")
     if "indexes" not in secrecy.withheld:  # The selection can show them.
         shown.add("indexes")

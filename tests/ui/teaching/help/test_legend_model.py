@@ -25,7 +25,7 @@ PLAIN = {
     ServerSign: {"id", "face", "x", "y", "words"},
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "text", "font"},
-    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous"},
+    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous", "is_sample"},
     ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "has_heartbeats", "ticks", "arrows", "bands", "known_count"),
