@@ -1,12 +1,9 @@
-"""The wordings of a server's vote, members and state machine. Cards show them, and authors quote them."""
+"""The wordings of a server's members and state machine. Cards show them, and authors quote them."""
 
-from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.members import members_known_to
-from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.state_machine import Replica
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
@@ -18,19 +15,6 @@ LONGEST_VALUE = 80
 REMEMBERS = "remembers"
 
 NO_MEMBERS = "knows of no members yet"
-
-
-def vote_words(moment: Moment, host: Host, details: Details) -> str:
-    """Return the vote of a server, or "" if votes are hidden."""
-    if details.isdisjoint(("votes", "voted_for")):
-        return ""
-    is_on_disk = host.status is CRASHED and "durable" not in host.unknown
-    if "voted_for" in host.unknown and not is_on_disk:
-        return "vote ?"
-    if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
-        return f"voted {moment.naming.name(candidate)}"
-    asked = asked_flight(moment)
-    return "no vote" if asked and isinstance(asked.message, RequestVoteRequest) else ""
 
 
 def has_unrecorded_members(host: Host) -> bool:

@@ -30,6 +30,8 @@ MOST_NAMED = 7
 
 LABELS = {Counted.VOTES: "votes", Counted.PRE_VOTES: "pre-votes", Counted.READ: "still leader?"}
 
+SO_FAR = "so far"
+
 _DETAILS: dict[Counted, Detail] = {
     Counted.VOTES: "votes",
     Counted.PRE_VOTES: "votes",
@@ -59,9 +61,7 @@ class Tally(NamedTuple):
     @property
     def title(self) -> str:
         """The label as it is shown. Without “so far”, a tally that hides its need would look full."""
-        if not self.hides_need:
-            return self.label
-        return "confirmed so far" if self.label == LABELS[Counted.READ] else f"{self.label} so far"
+        return f"{self.label} {SO_FAR}" if self.hides_need else self.label
 
     @property
     def heading(self) -> str:

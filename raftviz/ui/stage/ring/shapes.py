@@ -24,6 +24,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.bug_badge import draw_rules_mark
+from raftviz.ui.stage.model.tallies import SO_FAR
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
 from raftviz.ui.stage.ring.lanes import Lane
@@ -88,10 +89,11 @@ def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
         slots = [(row.names if form.has_names else len(row.names), row.empty) for row in rows]
         key = "tally", form, sign.color, sign.tally.hides_need, *slots
         yield _placed(sign.box.grown(2, 2), key, partial(glyphs.tally, sign))
-        for at, row in enumerate(rows if form.label_width else ()):
+        labels = [sign.tally.label, SO_FAR] if form.label_lines > 1 else [row.label for row in rows]
+        for at, label in enumerate(labels if form.label_width else ()):
             box = Box.around(x, y, form.label_width / 2 + 2, form.font).moved(*form.label_at(at))
-            draw = partial(glyphs.tally_label, row.label, form.font)
-            yield _placed(box, ("tally label", row.label, form.font), draw)
+            draw = partial(glyphs.tally_label, label, form.font)
+            yield _placed(box, ("tally label", label, form.font), draw)
         if form.heading_width:
             box = Box.around(x, y, form.heading_width / 2, form.font).moved(*form.heading_center)
             draw = partial(glyphs.tally_label, sign.tally.heading, form.font)

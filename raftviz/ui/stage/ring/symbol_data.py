@@ -129,7 +129,7 @@ class ServerSign(Sign):
 class TallyForm(NamedTuple):
     """The measures of a tally. Its label is left of the slots, or above them if it ``is_stacked``.
 
-    The two rows of joint consensus have a heading above them.
+    The two rows of joint consensus have a heading above them. A stacked label can have two ``label_lines``.
     """
 
     font: float
@@ -139,6 +139,7 @@ class TallyForm(NamedTuple):
     has_names: bool
     is_stacked: bool = False
     heading_width: float = 0
+    label_lines: int = 1
 
     @property
     def pitch(self) -> float:
@@ -150,7 +151,9 @@ class TallyForm(NamedTuple):
         """The width and the height."""
         wide, high = self.slots * self.pitch + 6, self.rows * self.pitch + 6
         if self.is_stacked:
-            return max(wide, self.label_width + 4), high + round(1.15 * self.font)
+            return max(wide, self.label_width + 4), high + round(
+                1.15 * self.font
+            ) * self.label_lines
         if self.heading_width:
             high += round(1.3 * self.font)
         return max(wide + self.label_width, self.heading_width), high
@@ -162,9 +165,9 @@ class TallyForm(NamedTuple):
         return x if self.is_stacked else x + self.label_width / 2, y
 
     def label_at(self, row: int) -> tuple[float, float]:
-        """Return the center of a label, relative to that of the tally."""
+        """Return the center of a row's label or of a stacked line, relative to that of the tally."""
         if self.is_stacked:
-            return self.heading_center
+            return 0, self.heading_center[1] + row * round(1.15 * self.font)
         return 1 - self.slots * self.pitch / 2, self.slot_at(row, 0)[1]
 
     @property

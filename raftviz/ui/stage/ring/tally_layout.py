@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.servers import ServerState
-from raftviz.ui.stage.model.tallies import LABELS, MOST_NAMED, Tally, TallyRow
+from raftviz.ui.stage.model.tallies import LABELS, MOST_NAMED, SO_FAR, Tally, TallyRow
 from raftviz.ui.stage.ring.lanes import lane_of, token_font
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.symbol_data import TallyForm, TallySign
@@ -54,7 +54,12 @@ def tally_room(plan: RingLayout, server: int, what: Counted) -> Box | None:
 
 def _choices(plan: RingLayout, tally: Tally) -> Iterator[tuple[float, TallyForm, Box]]:
     for form in _forms(plan, tally):
-        yield from _places(plan, tally.server, form)
+        places = _places(plan, tally.server, form)
+        if tally.hides_need and form.rows == 1:  # In a narrow ring, “so far” needs its own line.
+            wide = max(text_width(line, form.font, bold=True) for line in (tally.label, SO_FAR))
+            narrow = form._replace(label_width=round(wide), is_stacked=True, label_lines=2)
+            places = sorted(places + _places(plan, tally.server, narrow))
+        yield from places
 
 
 def _forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
@@ -121,7 +126,8 @@ def _places(plan: RingLayout, server: int, usual: TallyForm) -> list[tuple[float
             near = box.grown(1.5 * font, 0.8 * font)
             cost = sum([near.contains(*point) + box.contains(*point) for point in traffic]) / 2
             cost += 2 * sum(starmap(box.contains, lanes))
-            cost += _STACKING_COST * form.is_stacked - (2 if outwards > 0 else 12) * outwards
+            cost += _STACKING_COST * form.is_stacked * form.label_lines
+            cost -= (2 if outwards > 0 else 12) * outwards
             # At a corner, or close to another disc, it is less clear whose tally this is.
             cost += 2 * abs(dx * dy) + 2 * min(box.distances(x, y)) / font
             gaps = (hypot(*box.distances(*plan.center(other))) - plan.reach for other in others)

@@ -113,6 +113,12 @@ def test_a_narrow_ring_names_a_voter_that_counts_twice():
     assert sign.form.has_names
 
 
+def test_in_a_narrow_ring_the_words_so_far_get_their_own_line():
+    moment = now(run_of("cluster 5; whiteboard on; elect S5 with S4"))
+    (sign,) = ring_at(attrs.evolve(moment, secrecy=OPEN_QUESTION), (205.0, 535.0)).tallies
+    assert [shape.key[1] for shape, _, _ in shapes.tallies([sign])][1:] == ["votes", "so far"]
+
+
 def test_a_question_shows_who_has_agreed_but_no_empty_slots():
     assert words_after(ASKS, secrecy=OPEN_QUESTION) == ["“votes so far”: S1, S2"]
 
