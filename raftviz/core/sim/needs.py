@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple
 NeedKind = Literal[
     "applied", "bug_badge", "bug_link", "clients", "commit_index", "explained_server", "members", "messages",
     "name", "offered_server", "panel", "quote", "repeat", "rewinding", "rules", "server", "sessions", "timeline",
-    "tool", "value",
+    "tool", "value", "votes",
 ]  # fmt: skip
 
 

@@ -120,6 +120,11 @@ def test_each_card_says_that_a_question_hides_its_vote(detail):
     assert all(heads.HIDDEN_VOTE in words for words in all_words(moment)[:3])
 
 
+def test_a_pointer_to_a_vote_keeps_its_target():
+    step = "# Look\n```{watch}\nhide: voted_for\n```\nSee [the vote](text:S2 voted S1).\n"
+    assert start_lesson(step).session.moment.secrecy.shows_votes
+
+
 def test_no_card_mentions_votes_in_a_lesson_without_them():
     run = start_lesson(f"# Ask\n{QUESTION}", "---\ntitle: Early\nservers: 3\nhide: votes\n---\n")
     assert not any(row.head.vote for row in table_at(run.session.moment).rows)

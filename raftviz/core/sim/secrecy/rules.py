@@ -162,7 +162,8 @@ class Secrecy:
     def shows_votes(self) -> bool:
         """Whether each card shows the vote that its server has. A deciding server needs its own."""
         is_allowed = self.withheld.isdisjoint(_TOLD_BY_VOTES) or self.phase is _DECIDING
-        return "voted_for" in self.details or ("votes" in self.details and is_allowed)
+        is_usual = "votes" in self.details and (is_allowed or self.keeps("votes"))
+        return is_usual or "voted_for" in self.details
 
     @property
     def question_hides_votes(self) -> bool:

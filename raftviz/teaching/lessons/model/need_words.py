@@ -83,6 +83,8 @@ NEED_WORDS = (
               "any words of the picture", "The note, value, client or badge with these words stays."),
     NeedWords("sessions", Place.QUOTE, r"^remembers$",
               "“remembers”", "Shown sessions stay during a question."),
+    NeedWords("votes", Place.QUOTE, r"(?i)\bvoted\b",
+              "“voted”", "Cards keep their votes, unless the step hides “votes”."),
     NeedWords("messages", Place.POINTER, r"^message:",
               "“message:…”", "Responses to clients stay while a question hides commits."),
     NeedWords("clients", Place.SLIDE, r"(?i)ticket|seat|passenger|client",
