@@ -47,7 +47,7 @@ def sentences_outside_column(window: MainWindow):
     if badge[1:] and not (state.kept.has(("bugs",)) or "bugs" in secrecy.given):
         yield badge[0]
     for note in (row.note for row in table.rows if row.note):
-        if note.harm_lines and not state.kept.has(("note", note.lines)):
+        if note.harm_lines and secrecy.precedes_terms and not state.kept.has(("note", note.lines)):
             yield note.lines[0]
 
 
