@@ -130,9 +130,14 @@ class Secrecy:
         """Return whether an author asks for a detail by name. It stays, because questions build on it."""
         return detail in self.given
 
+    @property
+    def has_needs(self) -> bool:
+        """Whether an author's text needs anything. Without an author, a frame compares no labels."""
+        return bool(self.needs)
+
     def keeps(self, kind: NeedKind, label: str = "") -> bool:
         """Return whether an author's text needs this kind of detail, or the one with this name or value."""
-        return (kind, label and spaced(label)) in self.needs if self.needs else False
+        return (kind, label and spaced(label)) in self.needs
 
     @property
     def quotes(self) -> list[str]:

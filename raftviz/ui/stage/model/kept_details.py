@@ -48,6 +48,8 @@ class KeptDetails(msgspec.Struct, frozen=True):
         secrecy, kind = self.moment.secrecy, detail[0]
         if kind not in _ONLY_FOR_AUTHORS and secrecy.shows_everything:
             return True
+        if not secrecy.has_needs:
+            return False
         if self._is_needed(detail):
             return True
         quotes = secrecy.quotes
