@@ -116,6 +116,14 @@ class TestAdding:
         QApplication.processEvents()
         assert listed(person)[row : row + 3] == PAGES
 
+    def test_a_drop_without_files_selects_no_other_slide(self, person: Person) -> None:
+        begin(person)
+        slides, data = slide_list(person).list, QMimeData()
+        row, keys = slides.currentRow(), (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+        drop = QDropEvent(QPointF(), Qt.DropAction.MoveAction, data, *keys, QEvent.Type.Drop)
+        slides.dropEvent(drop)
+        assert (slides.currentRow(), drop.isAccepted()) == (row, False)
+
     def test_the_copy_of_an_included_plan_has_the_file(self, person: Person, deck: Path) -> None:
         person.window.class_plans.open(str(shipped_folder() / "figure-7.plan.md"))
         person.drop(deck)
