@@ -96,7 +96,7 @@ HIDDEN_KEY = {
     "commits are hidden for now",
     "commits hidden",
     "hidden: who knows of a commit",
-    "knowledge hidden",
+    "known commits hidden",
     "committed: hidden",
 }
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"

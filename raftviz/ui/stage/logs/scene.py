@@ -44,14 +44,14 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
     _HIDDEN: ("commits are hidden for now", "commits hidden"),
-    _HIDDEN_VALUES: ("state machines are hidden", "values hidden"),
+    _HIDDEN_VALUES: ("state machines are hidden", "state machines hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
 
 _KEY_WORDS_WITH_COMMITS: dict[Look, tuple[str, ...]] = {
     **_KEY_WORDS,
-    _HIDDEN: ("hidden: who knows of a commit", "knowledge hidden"),
+    _HIDDEN: ("hidden: who knows of a commit", "known commits hidden"),
 }
 
 _KeyGroups = tuple[tuple[tuple[Look, tuple[str, ...]], ...], ...]
