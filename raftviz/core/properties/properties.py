@@ -111,7 +111,7 @@ VOTE_ONCE = Property(
 COMMITTED_ENTRIES_KEPT = Property(
     "Committed Entries Kept",
     "§5.4",
-    "A server never deletes an entry once it has reached a <term> in which the entry was committed. "
+    "If an entry is committed in a <term>, no server deletes the entry in this term or a later one. "
     "A crash may lose an unsaved copy, and a snapshot may replace the entry.",
 )
 WRITE_BEFORE_SENDING = Property(

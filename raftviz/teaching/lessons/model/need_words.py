@@ -78,11 +78,11 @@ NEED_WORDS = (
     NeedWords("name", Place.QUESTION | Place.SLIDE, r"\b(?![a-z\d])(\w+)",
               "a name, such as “Bob” or “C1”", "This client stays, and so does its seat or lock."),
     NeedWords("value", _ON_PICTURE, r"(?i)(?<!\w)(?=(\w+ ?= ?-?\w+(?:[-.:]\w+)*|seat \d+|-?\d+\b))",
-              "“x=1”, “seat 2”, a number", "A full state machine omits this value last."),
+              "“x=1”, “seat 2”, a number", "If a card lacks room, it omits other values first."),
     NeedWords("quote", Place.QUOTE, r"(.+)",
               "any words of the picture", "The note, value, client or badge with these words stays."),
     NeedWords("sessions", Place.QUOTE, r"^remembers$",
-              "“remembers”", "Shown sessions stay during a question."),
+              "“remembers”", "A card's line about clients' sessions stays during a question."),
     NeedWords("votes", Place.QUOTE, r"(?i)\bvoted\b",
               "“voted”", "Cards keep their votes, unless the step hides “votes”."),
     NeedWords("messages", Place.POINTER, r"^message:",
@@ -94,7 +94,7 @@ NEED_WORDS = (
     NeedWords("explained_server", Place.EXPLANATION, _SERVER,
               "“S2”, a link to “leader”", "The highlight returns with the explanation.", str),
     NeedWords("offered_server", Place.ANSWERS, r"\bS(\d)\b",
-              "different servers", "They get no highlight, unless the question names them.", str),
+              "“S1” and “S2” in two answers", "These servers get no highlight, unless the question names them.", str),
     NeedWords("tool", Place.TEXT, f"[“*]({'|'.join(_TOOL_IDS)})(?=[…”*])",
               ", ".join(f"“*{name}*”" for name in _TOOL_IDS),
               "A step with a task has this button. Curly quotation marks work, too.", _TOOL_IDS.get),
@@ -109,7 +109,7 @@ NEED_WORDS = (
     NeedWords("bug_badge", Place.TEXT, r"(?i)\bbugs?\b|\(variant:",
               "“bug”, “bugs”, a link to “variant:…”", "In later steps, a badge says if a bug is enabled."),
     NeedWords("bug_link", Place.TEXT, r"\(variant:",
-              "a link to “variant:…”", "After the tasks, raftviz does not add the broken rule."),
+              "a link to “variant:…”", "After the tasks, raftviz adds no card that names the bug."),
 )  # fmt: skip
 
 
