@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.session.session import Session
-from raftviz.ui.base.theme.entry_tile import TileLook, tile
+from raftviz.ui.base.theme.entry_tile import TileLook, fill_and_ink, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Figure
@@ -94,3 +94,9 @@ def test_the_key_has_the_fills_of_real_tiles():
 def test_a_pale_tile_is_nearly_as_dark_as_its_card_in_the_dark_theme(term):
     area, *_ = tile(Box(0, 0, 50, 40), TileLook(term, commit="open"), DARK, QtTypeface(""))
     assert contrast(area.fill, DARK.surface) < 1.15
+
+
+@pytest.mark.parametrize("term", range(1, 7))
+def test_a_neutral_tile_does_not_look_pale_in_the_dark_theme(term):
+    pale, neutral = (fill_and_ink(term, commit, DARK)[0] for commit in ("open", "hidden"))
+    assert contrast(pale, neutral) > 1.4

@@ -103,8 +103,8 @@ def fill_and_ink(term: int, commit: Commitment, theme: Theme) -> tuple[str, str]
     colors = theme.term(term)
     if commit == "known":
         return colors.solid if term else theme.muted, colors.on_solid
-    if commit == "hidden":
-        return theme.surface, theme.text
+    if commit == "hidden":  # In a dark theme, a tile without a fill would look pale.
+        return blend(theme.surface, theme.muted, 0.25) if theme.dark else theme.surface, theme.text
     if theme.dark:  # White text on any clear color would look solid.
         return blend(colors.fill, theme.window, 0.65), blend(colors.line, theme.text, 0.25)
     return colors.fill, colors.on_fill
