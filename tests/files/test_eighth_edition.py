@@ -32,7 +32,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-8"
 
-REWRITTEN = ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "changing-members")
+REWRITTEN = {
+    "Eve": ("replicating-a-command", "what-is-committed", "why-raft-is-safe"),
+    "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
+}
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay"])
@@ -113,7 +116,10 @@ class TestProgress:
         self, work, student, lesson
     ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        expected = None if lesson in REWRITTEN else stored("places")[student][lesson]
+        expected = None if lesson in REWRITTEN[student] else stored("places")[student][lesson]
+        if (student, lesson) == ("Eve", "changing-members"):
+            # The lesson has another question before her step, and answers it for her.
+            expected = expected | {"answers": {"who-wins-while-s5-joins": [12, True]}}
         assert stored_meaning.resumed_work(store, text) == expected
 
 

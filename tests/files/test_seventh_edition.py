@@ -39,7 +39,7 @@ FILES = Path(__file__).parent / "homework-7"
 
 REWRITTEN = {
     "Eve": ("what-is-committed", "why-raft-is-safe", "changing-members"),
-    "Fay": ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "changing-members"),
+    "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
