@@ -16,8 +16,13 @@ if TYPE_CHECKING:
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-FIRST_CLUSTER = Settings(seed=4, options=Options(machine="seats"), answers_only_asked=True)
-"""The window's new clusters: five servers that sell seats, and no client until the user sends a request."""
+FIRST_CLUSTER = Settings(
+    seed=4, disk_us=(0, 0), options=Options(machine="seats"), answers_only_asked=True
+)
+"""The window's new clusters: five servers that sell seats, and no client until the user sends a request.
+
+The disks save at once, so a server changes and responds in the same event.
+"""
 
 
 def open_session(scenario: str | None) -> Session:

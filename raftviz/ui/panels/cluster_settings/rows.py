@@ -126,8 +126,8 @@ ROWS = (
     ),
     SettingRow(
         "Disk", "The time that a server needs to write to its disk.",
-        "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000), is_range=True,
-        setting="disk_us",
+        "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000, has_zero=True),
+        is_range=True, setting="disk_us",
     ),
     SettingRow(
         "Apply", "The time that the state machine needs to apply committed entries.",
