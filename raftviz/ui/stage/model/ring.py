@@ -41,12 +41,13 @@ class RingOccupants(NamedTuple):
 
 
 class FaultyLink(NamedTuple):
-    """A link that is cut or slow."""
+    """A link that is cut or slow, or that the user plans to cut."""
 
     source: Address
     target: Address
     kind: Literal["cut", "slow"]
     is_one_way: bool
+    is_planned: bool
 
 
 class RingState(NamedTuple):
@@ -67,6 +68,7 @@ class RingState(NamedTuple):
     tallies: tuple[Tally, ...]
     majorities: Argument | None
     subject: SentenceSubject
+    has_planned_sides: bool
 
 
 def ring_occupants(state: StageState) -> RingOccupants:
@@ -120,6 +122,7 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         state.tallies,
         argument if argument and shows_groups(state, argument) else None,
         subject,
+        setting.is_planned,
     )
 
 
@@ -153,7 +156,7 @@ def shown_clients(
 
 def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
     """Yield the links that are cut or slow, except those between two sides."""
-    network, groups = state.setting.network, state.setting.ring_groups
+    network, real, groups = state.setting.network, state.cluster.network, state.setting.ring_groups
     if not (network.cuts or network.own_qualities or (network.groups and not groups)):
         return
 
@@ -172,4 +175,5 @@ def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
             continue
         is_one_way = kind != kind_of(target, source)
         if is_one_way or source < target:
-            yield FaultyLink(source, target, kind, is_one_way)
+            is_new = network.is_cut(source, target) and not real.is_cut(source, target)
+            yield FaultyLink(source, target, kind, is_one_way, is_new)

@@ -61,7 +61,8 @@ class StageBackdrop:
     """The parts of the stage that change only with the network, a lesson's secrets, or a violation.
 
     ``bug_words`` are the texts for the badge of the enabled bugs, the longest first. ``groups`` are the sides
-    of the partition, and ``ring_groups`` are those between which the ring is torn.
+    of the partition, and ``ring_groups`` are those between which the ring is torn. A partition that ``is_planned``
+    blocks no message yet.
     """
 
     network: Network
@@ -72,6 +73,7 @@ class StageBackdrop:
     bug_words: tuple[str, ...]
     around: Surroundings
     is_quiet: bool = False
+    is_planned: bool = False
 
     def side_number(self, server: int) -> int:
         """Return the number of a server's side, which decides its tint. Without a tear, return 0."""
@@ -305,7 +307,7 @@ def _setting(
     around = Surroundings(moment.secrecy.shown_details, cluster, options, badges_at(moment), harm)
     groups = groups_of(servers, network)
     ring_groups, order, regrouping = ring_at(moment, servers)
-    if network is not moment.network:
+    if is_planned := network is not moment.network:
         # While the user plans a partition, no server moves away from the mouse.
         ring_groups, regrouping = groups, None
     bugs = network.all_variants if "bugs" in around.details else ()
@@ -317,6 +319,7 @@ def _setting(
         regrouping,
         badge_words(bugs, are_named=bool(moment.named_variants)) if bugs else (),
         around,
+        is_planned=is_planned,
     )
 
 
@@ -380,7 +383,7 @@ def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Side
         known_variants(moment),
         limits_protection=moment.history.settings.limits_protection,
     )
-    is_hidden = not moment.secrecy.shows_commit_hints
+    is_hidden = setting.is_planned or not moment.secrecy.shows_commit_hints
     is_hidden |= has_own_rule(moment, Counted.VOTES) or has_own_rule(moment, Counted.COPIES)
     return side_states(
         moment, cluster, setting.network, setting.groups, sides, hides_conclusions=is_hidden

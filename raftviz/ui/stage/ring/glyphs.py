@@ -138,10 +138,26 @@ def disk(x: float, y: float, half: float) -> tuple[Contour, Contour]:
     return oval(lid), (("move", *lid.at(0, 0.5)), bottom, ("line", *lid.at(1, 0.5)))
 
 
+def planned_stroke(theme: Theme, width: float) -> Stroke:
+    """Return the stroke of a cut that the user plans. Like each possible move, it is dashed and blue."""
+    return round_stroke(theme.accent, width * theme.stroke, 3, 3)
+
+
+def _side_tint(sign: symbol_data.SideSign, theme: Theme) -> str:
+    """Return the color of a region. A plan shades only the servers that it would cut off from the rest."""
+    if sign.is_planned:
+        return blend(theme.surface, theme.accent, 0.06 * (sign.number > 1))
+    return theme.side(sign.number)
+
+
 def side(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
     """Draw the region of a side between its tears."""
     area, size, (first, second) = sign.area, sign.font, sign.area.tears
-    yield Figure(polygon(area.outline), fill=theme.side(sign.number))
+    yield Figure(polygon(area.outline), fill=_side_tint(sign, theme))
+    if sign.is_planned:
+        border = polylines(*((line[:2], line[2:]) for line in area.tears))
+        yield Figure(border, planned_stroke(theme, 2))
+        return
     tear = polylines(_zigzag(first, size), _zigzag(second, size))
     yield Figure(tear, round_stroke(theme.surface, 0.6 * size))
     yield Figure(tear, round_stroke(theme.text, 1.4 * theme.stroke))
@@ -158,14 +174,15 @@ def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> 
     align = (box.x - area.box.x > size) - (area.box.at(1, 0)[0] - box.x - box.w > size)
     if not area.surrounds(box):
         align, edge = 0, Stroke(theme.muted, theme.stroke)
-        yield Figure(rounded(box.grown(2, 1), 0.4 * size), edge, theme.side(sign.number))
+        yield Figure(rounded(box.grown(2, 1), 0.4 * size), edge, _side_tint(sign, theme))
+    ink = theme.accent if sign.is_planned else theme.text
     for at, texts in enumerate(lines):
         fitting = (text for text in texts if typeface.width(text, size, bold=not at) <= box.w)
         if text := next(fitting, ""):
             line = Box(box.x, box.y + at * step, box.w, step)
-            words = typeface.in_box(text, line, size, theme.text, bold=not at, align=align)
+            words = typeface.in_box(text, line, size, ink, bold=not at, align=align)
             backing = rounded(line._replace(x=words.x, w=words.width), 0.4 * size)
-            yield Figure(backing, fill=theme.side(sign.number))
+            yield Figure(backing, fill=_side_tint(sign, theme))
             yield words
 
 

@@ -188,15 +188,18 @@ def link(sign: LinkSign, theme: Theme) -> Drawing:
     if sign.kind == "pointed":
         yield Figure(path, round_stroke(theme.accent, 2 * theme.stroke))
         return
-    yield Figure(path, round_stroke(theme.faint, theme.stroke))
+    stroke, ink = round_stroke(theme.faint, theme.stroke), theme.text
+    if sign.is_planned:
+        stroke, ink = glyphs.planned_stroke(theme, 1), theme.accent
+    yield Figure(path, stroke)
     if sign.kind == "contact":
         return
     if sign.one_way:
-        yield from _head(lane, size, theme.faint)
+        yield from _head(lane, size, stroke.color)
     if sign.kind == "cut":
         half = 1.1 if sign.one_way else 2.2
         barrier = _on_lane(lane, 0.5, size, ((0, -half), (0, half)))
-        yield Figure(polylines(barrier), round_stroke(theme.text, 0.5 * size))
+        yield Figure(polylines(barrier), round_stroke(ink, 0.5 * size))
         return
     steps = [step / 12 for step in range(-18, 19)]
     wave = _on_lane(lane, 0.5, size, ((step, 0.45 * sin(2 * pi * step)) for step in steps))

@@ -28,7 +28,8 @@ def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Nam
     """Describe the diagram in a few sentences, without its messages and tallies."""
     parts = [counted(len(servers), "server"), *_server_sentences(servers, naming)]
     parts += [
-        f"The side of {naming.names(sign.servers)}: {sign.side.words}" for sign in picture.sides
+        f"The {'planned side' if sign.is_planned else 'side'} of {naming.names(sign.servers)}: {sign.side.words}"
+        for sign in picture.sides
     ]
     for link in picture.links:
         if link.is_faulty:

@@ -125,14 +125,19 @@ def client_sign(plan: RingLayout, client: ClientState, *, offers_retry: bool = F
 def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:
     """Return the sides at their places."""
     sides = {side.servers: (side, number) for side, number in ring.sides}
-    return tuple([SideSign(area, *sides[area.servers], plan.font) for area in plan.sides])
+    return tuple(
+        [
+            SideSign(area, *sides[area.servers], plan.font, ring.has_planned_sides)
+            for area in plan.sides
+        ]
+    )
 
 
 def link_signs(plan: RingLayout, links: Iterable[FaultyLink]) -> Iterator[LinkSign]:
     """Yield the links at their places."""
-    for source, target, kind, is_one_way in links:
+    for source, target, kind, is_one_way, is_planned in links:
         lane = (lane_of if is_one_way else link_of)(plan, source, target)
-        yield LinkSign(source, target, lane, kind, plan.token, is_one_way)
+        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned)
 
 
 def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[LinkSign]:

@@ -220,6 +220,7 @@ class SideSign:
     side: SideState
     number: int
     font: float
+    is_planned: bool = False
 
     @property
     def servers(self) -> tuple[int, ...]:
@@ -237,6 +238,7 @@ class LinkSign:
     kind: Literal["cut", "slow", "pointed", "contact"]
     size: float
     one_way: bool = False
+    is_planned: bool = False
 
     @property
     def is_faulty(self) -> bool:

@@ -7,16 +7,17 @@ from random import Random
 import pytest
 
 from raftviz.teaching.lessons.model.pointers import read_pointer
-from raftviz.ui.base.theme.theme import THEMES, contrast
+from raftviz.ui.base.theme.theme import LIGHT, THEMES, contrast
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring_order import with_neighbors
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.planned_partition import PlannedPartition
+from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 from tests.core.sim.worlds import a_world, do, played
 from tests.ui.worlds import now, picture
 
@@ -87,6 +88,33 @@ def test_a_planned_partition_moves_no_server():
     shown = cluster_picture(StageFrame(state, 0), RING).plan
     assert shown.servers == picture(moment, size=RING).plan.servers
     assert all(map(shown.side_of, shown.servers))
+
+
+def planned_state(direction=Direction.BOTH):
+    moment, plan = after(), PlannedPartition(frozenset({1, 2}), frozenset({3, 4, 5}), direction)
+    return stage_state(moment, preview=plan.preview(moment.network))
+
+
+def test_a_planned_partition_says_nothing_about_commits():
+    assert [side.verdicts for side in planned_state().sides] == [(), ()]
+
+
+def test_a_planned_partition_tints_no_card():
+    assert not any(row.head.side for row in logs_table(planned_state()).rows)
+
+
+def dashed_lines(ring):
+    figures = [part for shape, _, _ in shapes.ground(ring) for part in shape.draw(LIGHT, None)]
+    return [figure for figure in figures if figure.stroke and figure.stroke.dashes]
+
+
+@pytest.mark.parametrize("direction", Direction)
+def test_a_planned_partition_is_dashed(direction):
+    assert dashed_lines(cluster_picture(StageFrame(planned_state(direction), 0), RING))
+
+
+def test_a_real_partition_is_not_dashed():
+    assert not dashed_lines(picture(after("partition S1 S2")))
 
 
 def test_the_proposed_sides_are_neighbors_on_the_ring():
