@@ -78,8 +78,8 @@ def test_a_step_shows_the_values_of_a_condition_and_where_raft_differs() -> None
     do(world, "timeout S1")
     run(world, 100)
     lines = "\n".join(map(decision_line, moments(world.history)))
-    assert "· unlike Raft: ✓ changed rule with votes = 2 ·" in lines
-    assert "· unlike Raft: ✓ changed rule with copies = 2 → commits up to #1" in lines
+    assert "unlike Raft: ✓ changed rule with votes = 2 → becomes leader" in lines
+    assert "unlike Raft: ✓ changed rule with copies = 2 → commits up to #1" in lines
     assert "needs 3" not in lines
 
 

@@ -1,6 +1,6 @@
 """The steps of a server's decision, with their values.
 
-An example is “✓ term 2 ≥ 2 · ✗ has voted for S1 → refuses”.
+*History* lists all steps. The caption shows only the one that decided, such as “✗ has voted for S1 → refuses”.
 """
 
 from collections import Counter
@@ -11,10 +11,10 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, replay_decision
+from raftviz.core.explain.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
 from raftviz.core.explain.guarantees import has_secret_bug
 from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.reference.rulebook import fired
-from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.proven_rules import proof_at
@@ -24,7 +24,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation
 
-SEPARATOR, ARROW, CHANGED = " · ", "→ ", "unlike Raft: "
+ARROW, CHANGED = "→ ", "unlike Raft: "
 MARKS = {True: "✓ ", False: "✗ ", None: ""}
 
 _MOST_REPEATED = 4
@@ -34,53 +34,6 @@ _HEARTBEAT_IDS = {why.SEND_HEARTBEAT.id, why.HEAR_HEARTBEAT.id, why.NOTHING_NEW.
 
 _AFTER_STEP_DOWN = {why.IGNORE_LATE_ANSWER, why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE}
 """A server ignores a response after its higher term has made it a follower. Then this is not the result."""
-
-_RESULTS = {
-    reason.id: words
-    for words, *reasons in (
-        ("candidate in term {term}", why.START_ELECTION, extensions.START_AFTER_PRE_VOTES, extensions.TAKE_OVER),
-        ("asks for pre-votes", extensions.ASK_PRE_VOTES),
-        ("starts no election", extensions.HAS_NO_VOTE, extensions.DOES_NOT_CAMPAIGN),
-        ("votes for {other}", why.GRANT_VOTE),
-        ("would vote for {other}", extensions.GRANT_PRE_VOTE),
-        ("refuses", why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_LOG_BEHIND),
-        ("refuses", extensions.REFUSE_PRE_VOTE_LEADER, extensions.REFUSE_PRE_VOTE_TERM, extensions.REFUSE_PRE_VOTE_LOG),
-        ("refuses", why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG),
-        ("waits for more votes", why.COUNT_VOTE, why.NOTE_REFUSAL),
-        ("waits for more pre-votes", extensions.COUNT_PRE_VOTE, extensions.NOTE_PRE_REFUSAL),
-        ("becomes leader", why.WIN_ELECTION),
-        ("becomes follower", why.STEP_DOWN, why.STEP_DOWN_IN_TERM),
-        ("stays leader", why.STAY_LEADER),
-        ("steps down", extensions.LOSE_QUORUM, extensions.LEAVE_CLUSTER),
-        ("follows {leader}", why.FOLLOW_LEADER),
-        ("sends heartbeats", why.SEND_HEARTBEAT),
-        ("resets its timer", why.HEAR_HEARTBEAT),
-        ("appends #{index}", why.LEADER_APPENDS, why.GATHER, extensions.APPEND_CONFIGURATION),
-        ("accepts", why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.DELETE_ENTRIES),
-        ("rejects", why.REJECT_STALE_LEADER, why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED),
-        ("rejects, because it leads this term", why.REJECT_SECOND_LEADER),
-        ("goes back to #{index}", why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
-        ("commits nothing new", why.COUNT_COPY, why.HOLD_COMMIT),
-        ("commits up to #{index}", why.LEADER_COMMITS, why.FOLLOWER_COMMITS),
-        ("ignores it", why.IGNORE_STALE_RESPONSE, why.IGNORE_REJECTION, extensions.IGNORE_VOTE_REQUEST),
-        ("ignores it, because the election is over", why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE),
-        ("ignores it, because it is not the leader", why.IGNORE_LATE_ANSWER),
-        ("takes a snapshot", why.COMPACT),
-        ("stores this part", why.STORE_CHUNK),
-        ("sends the next part", why.NEXT_CHUNK),
-        ("installs the snapshot", why.INSTALL, why.INSTALL_AND_DELETE),
-        ("keeps the members", extensions.CHANGE_TOO_EARLY),
-        ("hands over to {other}", extensions.ASK_SUCCESSOR),
-        ("answers the read", extensions.ANSWER_READS, extensions.READ_WITH_LEASE),
-        ("asks its followers", extensions.CONFIRM_LEADER, extensions.QUEUE_READ),
-        ("starts as follower", faults.RESTART),
-        ("starts with an empty state", faults.START_EMPTY),
-        ("does not start", faults.REFUSE_START),
-        ("stops with an error", faults.PANIC),
-    )
-    for reason in reasons
-}  # fmt: skip
-"""For the id of a reason, what the server does. Fields are values of the ``Explanation``."""
 
 _ON_THE_WAY = (why.COUNT_COPY, extensions.COUNT_PRE_VOTE, why.STEP_DOWN, why.FOLLOW_LEADER)
 """These reasons are the result of an event only if no other reason follows."""
@@ -95,7 +48,7 @@ _READ_RESULTS = (
 _REPEATED_CHECKS = {
     "confirmed_round": _READ_RESULTS,
     "read_is_ready": _READ_RESULTS,
-    "has_caught_up": (extensions.APPEND_CONFIGURATION,),
+    "has_caught_up": (extensions.APPEND_CONFIGURATION, extensions.NEXT_ROUND),
     "may_take_over": (extensions.ASK_SUCCESSOR,),
 }
 """A leader repeats these rules after each event. Each explains only its own results, and no commit."""
@@ -114,7 +67,7 @@ class DecisionStep(msgspec.Struct, frozen=True, gc=False):
     @property
     def text(self) -> str:
         """The step with its mark. A step that differs from Raft says so in words, too."""
-        return (CHANGED if self.correct else "") + _marked(self.phrase)
+        return (CHANGED if self.correct else "") + MARKS[self.phrase.holds] + self.phrase.text
 
 
 @attrs.frozen
@@ -123,19 +76,19 @@ class Decision:
 
     steps: tuple[DecisionStep, ...]
     result: str
+    check: DecisionStep | None
+    """The step that decided, if there is one."""
+    outcome: str
+    """What ``check`` decided, or "" if it is a bug's step that says itself what the server did."""
     is_safe: bool = False
     """Whether the changed rules are proven safe for the run. Then a step that differs from Raft is not red."""
 
     @property
-    def main_steps(self) -> list[DecisionStep]:
-        """The steps for a short line."""
-        return [step for step in self.steps if step.correct or not step.phrase.is_detail]
-
-    @property
     def line(self) -> str:
-        """The main steps and the result as one line, or "" if there are no main steps."""
-        steps = SEPARATOR.join(step.text for step in self.main_steps)
-        return f"{steps} {ARROW}{self.result}" if steps and self.result else steps
+        """The check that decided and its outcome, or "" if no check decided."""
+        if self.check is None:
+            return ""
+        return f"{self.check.text} {ARROW}{self.outcome}" if self.outcome else self.check.text
 
 
 def hides_steps(moment: Moment) -> bool:
@@ -152,14 +105,18 @@ def decision_at(moment: Moment) -> Decision | None:
     replay = None if hides_steps(moment) else replay_decision(moment)
     if replay is None:
         return None
-    steps = tuple(_without_repeats(_steps(replay, moment)))
-    result = _result(replay.because, moment.naming)
+    steps = list(_steps(replay, moment))
+    if not steps:
+        return None
+    results = [because for because in replay.because if because.reason.id in RESULT_WORDS]
+    check, outcome = _deciding_check(steps, results, moment.naming)
     is_safe = proof_at(moment.history, moment.branch, moment.count) is not None
-    return Decision(steps, result, is_safe) if steps else None
+    result = _result(results, moment.naming)
+    return Decision(tuple(_without_repeats(steps)), result, check, outcome, is_safe)
 
 
 def decision_line(moment: Moment) -> str:
-    """Return the steps of the last event as one line, or "". Heartbeats have a line only with a bug.
+    """Return the check that decided the last event, or "". Heartbeats have a line only with a bug.
 
     Most events are heartbeats, so this function is fast enough for all events of a run.
     """
@@ -175,19 +132,19 @@ def decision_line(moment: Moment) -> str:
 
 def deciding_rule(record: Record) -> str:
     """Return the id of the rule in the rule book that decided an event, or ""."""
-    reasons = [because.reason for because in record.because if because.reason.id in _RESULTS]
+    reasons = [because.reason for because in record.because if because.reason.id in RESULT_WORDS]
     results = [reason.rule for reason in reversed(reasons) if reason not in _AFTER_STEP_DOWN]
     return next(filter(None, (*results, *fired(record))), "")
 
 
 def _marked(phrase: StepPhrase) -> str:
-    return MARKS[phrase.holds] + phrase.text
+    return MARKS[phrase.holds] + phrase.with_effect
 
 
 def _steps(replay: DecisionReplay, moment: Moment) -> Iterator[DecisionStep]:
     cluster = known_cluster(moment, replay.server.id)
     phrases = RulePhrases(replay.server, replay.happened, moment.naming, cluster)
-    results = {because.reason for because in replay.because if because.reason.id in _RESULTS}
+    results = {because.reason for because in replay.because if because.reason.id in RESULT_WORDS}
     for call in replay.calls:
         phrase = correct = phrases.of(call.name)(call.result, *call.arguments)
         if call.expected is not call.result and call.expected != call.result:
@@ -228,17 +185,41 @@ def _without_repeats(steps: Iterable[DecisionStep]) -> Iterator[DecisionStep]:
             yield DecisionStep(step.rule, StepPhrase("and so on", is_detail=True))
 
 
-def _result(because: tuple[Explanation, ...], naming: Naming) -> str:
-    told = [explanation for explanation in because if explanation.reason.id in _RESULTS]
-    if len(told) > 1 and told[0].reason is why.STEP_DOWN and told[-1].reason in _AFTER_STEP_DOWN:
-        told.pop()
-    told = [
-        explanation for explanation in told[:-1] if explanation.reason not in _ON_THE_WAY
-    ] + told[-1:]
-    words = (
-        Explanation(explanation.reason, explanation.values, naming).format(
-            _RESULTS[explanation.reason.id]
-        )
-        for explanation in told
-    )
-    return ", ".join(dict.fromkeys(words))
+def _deciding_check(
+    steps: list[DecisionStep], results: list[Explanation], naming: Naming
+) -> tuple[DecisionStep | None, str]:
+    """Return the step that decided the main result of an event, and the words for what it decided.
+
+    The main result is the first one, because the others follow from it. But what a bug did matters more.
+    """
+    decided: list[tuple[DecisionStep, str]] = []
+    for result in sorted(results, key=lambda result: result.reason in _ON_THE_WAY):
+        checks = _steps_among(steps, RESULT_CHECKS[result.reason.id])
+        decided += [(step, step.phrase.effect or _result_words(result, naming)) for step in checks]
+    changed = [(step, outcome) for step, outcome in decided if step.correct]
+    changed += [(step, step.phrase.effect) for step in steps if step.correct]
+    return (*changed, *decided, (None, ""))[0]
+
+
+def _steps_among(steps: list[DecisionStep], checks: Checks) -> list[DecisionStep]:
+    """Return the steps that lead to the result of these checks, the most informative one first."""
+    used = (step for rule in checks.rules for step in steps if step.rule == rule)
+    found = [step for step in used if _leads_to_result(step.phrase, checks)]
+    return sorted(found, key=lambda step: step.phrase.is_detail)
+
+
+def _leads_to_result(phrase: StepPhrase, checks: Checks) -> bool:
+    if phrase.holds is None:
+        return not phrase.is_detail
+    return checks.hold in (None, phrase.holds)
+
+
+def _result(results: list[Explanation], naming: Naming) -> str:
+    if results and results[0].reason is why.STEP_DOWN and results[-1].reason in _AFTER_STEP_DOWN:
+        results = results[:-1]
+    final = [result for result in results[:-1] if result.reason not in _ON_THE_WAY] + results[-1:]
+    return ", ".join(dict.fromkeys(_result_words(result, naming) for result in final))
+
+
+def _result_words(result: Explanation, naming: Naming) -> str:
+    return Explanation(result.reason, result.values, naming).format(RESULT_WORDS[result.reason.id])

@@ -21,22 +21,30 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
     ServerMessage,
 )
-from raftviz.raft.quorum import Configuration, majority_text
+from raftviz.raft.quorum import Configuration, majority
 from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.state_machine import SESSION_EXPIRED, Replica, command_words
 from raftviz.raft.transition import Timer
 from raftviz.system.plurals import counted
 
+_NOUNS = {Counted.COPIES: "known copy", Counted.CONTACTS: "server"}
+
 
 class StepPhrase(msgspec.Struct, frozen=True, gc=False):
     """The values of a step. ``holds`` says whether a condition holds, and is None for other steps.
 
-    A short line omits a step that ``is_detail``.
+    A step that ``is_detail`` is muted in a list. ``effect`` is what follows from this step alone.
     """
 
     text: str
     holds: bool | None = None
     is_detail: bool = False
+    effect: str = ""
+
+    @property
+    def with_effect(self) -> str:
+        """The text for a list of steps."""
+        return f"{self.text}: {self.effect}" if self.effect else self.text
 
 
 def _detail(text: str, holds: bool | None = None) -> StepPhrase:
@@ -87,13 +95,18 @@ class RulePhrases:
         return Counted.VOTES if isinstance(message, RequestVoteResponse) else Counted.PRE_VOTES
 
     def _share(
-        self, what: Counted, servers: Collection[int], members: Configuration, words: str
+        self, what: Counted, servers: Collection[int], members: Configuration, suffix: str = ""
     ) -> str:
-        """Return a text such as “2 of 5 votes, needs 3”."""
+        """Return a text such as “2 votes, needs 3”. In joint consensus, it has a part for each group."""
         count = count_quorum(self.cluster, self.server, what, agreed=servers, members=members)
-        needed = count.needed_text if count.is_plain else majority_text(members)
         needs = "Raft needs" if count.is_changed and not count.is_plain else "needs"
-        return f"{len(count.agreed)} of {len(count.voters)} {words}, {needs} {needed}"
+        noun = _NOUNS.get(what, what.value)
+        parts: list[str] = []
+        for group in count.groups:
+            needed = group.needed if count.is_plain else majority(len(group.voters))
+            agreed = str(len(group.agreed)) if parts else counted(len(group.agreed), noun) + suffix
+            parts.append(f"{agreed}, {needs} {needed}")
+        return "old: {}; new: {}".format(*parts) if members.outgoing else parts[0]
 
     @property
     def _sender(self) -> str:
@@ -119,7 +132,7 @@ class RulePhrases:
         if result == (message.term > leader.current_term):
             return None
         role = "steps down" if result else "stays leader"
-        return StepPhrase(f"term {_sign(message.term, leader.current_term)}: {role}")
+        return StepPhrase(f"term {_sign(message.term, leader.current_term)}", effect=role)
 
     def vote_in_term(self, result: int, voted_for: int, old: int, new: int) -> StepPhrase | None:
         kept = f"keeps its vote for {self.naming.name(result)}"
@@ -174,7 +187,7 @@ class RulePhrases:
         if term != log.last_term:
             return StepPhrase(f"last term {_sign(term, log.last_term)}", result)
         if not index and not log.last_index:
-            return StepPhrase("both logs are empty", result)
+            return _detail("both logs are empty", result)
         indexes = _at_least(index, log.last_index)
         return StepPhrase(f"last term {term} = {term}, last index {indexes}", result)
 
@@ -190,13 +203,13 @@ class RulePhrases:
         return StepPhrase(f"counts the vote of {name}{' again' if voter in granted else ''}")
 
     def quorum(self, result: bool, voters: Collection[int], members: Configuration) -> StepPhrase:
-        return StepPhrase(self._share(self.votes, voters, members, f"{self.votes.value}s"), result)
+        return StepPhrase(self._share(self.votes, voters, members), result)
 
     def wins_at_once(
         self, result: bool, voters: Collection[int], members: Configuration
     ) -> StepPhrase:
         return StepPhrase(
-            self._share(Counted.VOTES, voters, members, "votes"),
+            self._share(Counted.VOTES, voters, members),
             result,
             is_detail=len(members.voters) > 1,
         )
@@ -304,7 +317,7 @@ class RulePhrases:
     ) -> StepPhrase:
         index, term = response.conflict_index, response.conflict_term
         hint = f"has term {term} from #{index} on" if term else f"lacks #{index}"
-        return StepPhrase(f"{self._sender} {hint}: try #{result}")
+        return StepPhrase(f"{self._sender} {hint}", effect=f"tries #{result}")
 
     def replicated_index(self, result: int, leader: Leader, members: Configuration) -> StepPhrase:
         committed, stored = self.server.commit_index, leader.match_index
@@ -312,7 +325,7 @@ class RulePhrases:
             return _detail(f"no known copy after the committed #{committed}")
         index = max(result, committed + 1)
         holders = [server for server, match in stored.items() if match >= index]
-        copies = self._share(Counted.COPIES, holders, members, f"confirmed #{index}")
+        copies = self._share(Counted.COPIES, holders, members, f" of #{index}")
         # A new leader counts copies at once, but this count is no condition for its election.
         is_aside = result <= committed and not isinstance(self.server.role, Leader)
         return StepPhrase(copies, result > committed, is_detail=is_aside)
@@ -349,11 +362,12 @@ class RulePhrases:
         return StepPhrase(f"has applied #{server.last_applied}: snapshot up to #{result}")
 
     def retains_suffix(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
-        effect = "keeps later entries" if result else "deletes its log"
+        text = f"{'has' if log.term_at(index) == term else 'lacks'} #{index} of term {term}"
         if not len(log):
-            effect = "has no entries to keep"
-        has = "has" if log.term_at(index) == term else "lacks"
-        return StepPhrase(f"{has} #{index} of term {term}: {effect}", result)
+            return _detail(f"{text}: has no entries to keep")
+        return StepPhrase(
+            text, result, effect="keeps later entries" if result else "deletes its log"
+        )
 
     def must_persist(self, result: bool, before: Server, after: Server) -> StepPhrase:
         return _detail("writes the change to disk" if result else "writes nothing to disk")
@@ -380,10 +394,10 @@ class RulePhrases:
     def keeps_leading(
         self, result: bool, heard: Collection[int], members: Configuration
     ) -> StepPhrase:
-        return StepPhrase(self._share(Counted.CONTACTS, heard, members, "in contact"), result)
+        return StepPhrase(self._share(Counted.CONTACTS, heard, members, " in contact"), result)
 
     def may_take_over(self, result: bool, match_index: int, last_index: int) -> StepPhrase:
-        return StepPhrase(f"its successor has {match_index} of {last_index} entries", result)
+        return StepPhrase(f"its successor has {_up_to(match_index)}, needs #{last_index}", result)
 
     def may_change_members(self, result: bool, log: Log, commit: int, term: int) -> StepPhrase:
         changes = log.configurations
@@ -412,6 +426,9 @@ class RulePhrases:
     def has_caught_up(
         self, result: bool, match_index: int, until: int, duration: int, timeout: int
     ) -> StepPhrase:
+        if match_index >= until and duration >= timeout:
+            time = counted(duration, "heartbeat")
+            return StepPhrase(f"catching up took {time}, at least an election timeout", result)
         time = f", after {counted(duration, 'heartbeat')}" if duration >= timeout else ""
         return StepPhrase(
             f"new servers confirmed up to #{match_index}, need #{until}{time}", result
@@ -432,8 +449,9 @@ class RulePhrases:
         waiting = role.tasks.reads if isinstance(role, Leader) else ()
         number = waiting[0].round if waiting else confirmed[self.server.id]
         servers = [server for server, latest in confirmed.items() if latest >= number]
-        share = self._share(Counted.READ, servers, members, "confirm it as leader")
-        return StepPhrase(f"for reads: {share}", result >= number)
+        share = self._share(Counted.READ, servers, members, " as leader")
+        # Without a new response, a read has only waited for the state machine.
+        return StepPhrase(share, result >= number, not isinstance(self.happened, Received))
 
     def lease_is_valid(self, result: bool, beats: int, until: int) -> StepPhrase:
         if until <= 0:

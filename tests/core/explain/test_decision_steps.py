@@ -57,7 +57,7 @@ def test_a_refusal_shows_the_conditions_in_order_with_their_values():
 def test_a_commit_shows_the_copies_and_the_term(disk_us):
     decision = decision_at(first(outdated_candidate(disk_us=disk_us), why.LEADER_COMMITS))
     assert conditions(decision)[-2:] == [("replicated_index", True), ("leader_commit_index", True)]
-    assert "2 of 3" in decision.line
+    assert "2 known copies" in decision.line
 
 
 def test_only_the_step_that_a_bug_changes_is_marked():
@@ -153,7 +153,7 @@ def test_the_line_of_a_won_election_has_no_failed_condition():
     world.run_until(ms(600))
     decision = decision_at(first(world.history, why.WIN_ELECTION))
     assert ("replicated_index", False) in conditions(decision)
-    assert all(step.phrase.holds is not False for step in decision.main_steps)
+    assert (decision.check.rule, decision.check.phrase.holds) == ("quorum", True)
 
 
 def test_a_response_with_a_higher_term_ends_with_the_step_down() -> None:

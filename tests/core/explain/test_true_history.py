@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.decision_steps import decision_line
+from raftviz.core.explain.decision_steps import decision_at
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.explain.point import resting_point
@@ -225,7 +225,7 @@ def test_a_move_has_a_result_if_a_response_removes_its_sender():
 
 def decisions(session, *reasons):
     return [
-        decision_line(moment_after(session.moment, number + 1))
+        decision_at(moment_after(session.moment, number + 1))
         for number in range(session.count)
         if session.branch[number].has(*reasons)
     ]
@@ -243,19 +243,22 @@ def test_the_entries_after_a_snapshot_omit_those_in_it():
 
 
 def test_an_empty_log_is_not_deleted():
-    assert "no entries to keep" in decisions(joined_by_snapshot(), INSTALL, INSTALL_AND_DELETE)[0]
+    decision = decisions(joined_by_snapshot(), INSTALL, INSTALL_AND_DELETE)[0]
+    assert any("no entries to keep" in step.text for step in decision.steps)
+    assert "deletes" not in decision.line
 
 
 def test_joint_consensus_names_both_groups():
-    (line,) = decisions(board(f"{COMMITTED}; members S2 S3"), APPEND_CONFIGURATION)
-    assert "old (S1, S2, S3, S4 and S5) and new (S2 and S3)" in line
+    (decision,) = decisions(board(f"{COMMITTED}; members S2 S3"), APPEND_CONFIGURATION)
+    groups = "old (S1, S2, S3, S4 and S5) and new (S2 and S3)"
+    assert any(groups in step.text for step in decision.steps)
 
 
 def test_the_check_of_a_lease_does_not_explain_a_commit():
     session = played(
         "raft 1\ncluster 3 reads=lease\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 60ms"
     )
-    assert "confirm it as leader" not in decisions(session, LEADER_COMMITS)[-1]
+    assert decisions(session, LEADER_COMMITS)[-1].check.rule == "replicated_index"
 
 
 def test_a_retry_does_not_claim_that_the_server_was_asked_before():

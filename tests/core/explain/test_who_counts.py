@@ -102,9 +102,10 @@ def test_a_learner_does_not_confirm_a_read():
 
 @pytest.mark.parametrize("reason", [ASK_PRE_VOTES, COUNT_PRE_VOTE], ids=lambda reason: reason.id)
 def test_pre_votes_are_not_called_votes(reason):
-    line = decision_line(first(led("5 pre_vote=on").history, reason))
-    assert "of 5 pre-votes" in line
-    assert " votes" not in line
+    decision = decision_at(first(led("5 pre_vote=on").history, reason))
+    (count,) = (step.text for step in decision.steps if step.rule == "quorum")
+    assert " pre-vote" in count
+    assert " vote" not in count + decision.line
 
 
 @pytest.mark.parametrize("text_at", [decision_line, causes, lambda at: event_headline(at).sentence])
@@ -138,6 +139,6 @@ def test_the_chronicle_does_not_repeat_a_list_of_members(actions):
 @pytest.mark.parametrize(
     "actions", [PROMOTION, "cut S1 -> S3; request x=1 to S1; run 20ms; transfer S3; run 50ms"]
 )
-def test_the_last_check_before_a_commit_is_the_one_that_decides_it(actions):
+def test_the_check_of_a_commit_is_the_one_that_decides_it(actions):
     decision = decision_at(last(led("4 members=3", actions), why.LEADER_COMMITS))
-    assert decision.main_steps[-1].rule == "leader_commit_index"
+    assert decision.check.rule == "replicated_index"

@@ -36,7 +36,7 @@ def rule_html(moment: Moment, theme: Theme) -> str:
 
 def _step_html(step: DecisionStep, used: tuple[str, ...], theme: Theme, *, is_safe: bool) -> str:
     phrase, note = step.phrase, ""
-    text = escape(phrase.text)
+    text = escape(phrase.with_effect)
     color = theme.muted if phrase.is_detail else theme.text
     if step.correct:
         color, text = theme.text if is_safe else theme.broken, f"<b>{CHANGED}{text}</b>"

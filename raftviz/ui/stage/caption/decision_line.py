@@ -1,20 +1,15 @@
-"""The line below the sentence, which shows the steps of the server's decision with their values."""
-
-from collections.abc import Iterator
+"""The line below the sentence, which shows the check that decided, with its values."""
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QLayout, QSizePolicy, QWidget
 
-from raftviz.core.explain.decision_steps import ARROW, SEPARATOR, Decision
+from raftviz.core.explain.decision_steps import ARROW, Decision
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
-
-_Texts = tuple[str, str, str, str]
-"""The first steps, the step that matters most, the later steps, and the result."""
 
 
 class _Part(QLabel):
@@ -49,13 +44,13 @@ class _Part(QLabel):
 
 
 class DecisionLine(QWidget):
-    """Shows steps in one line. The step that failed is bold, and a step that a bug has changed is red."""
+    """Shows a check and its outcome. The outcome is bold, and a check that a bug has changed is red."""
 
     def __init__(self) -> None:
         super().__init__()
         self.prefix = ""
         """Names the deciding server, if the sentence above begins with another one."""
-        self._labels = [_Part() for _ in range(4)]
+        self._labels = [_Part() for _ in range(3)]
         row = row_layout(self, *self._labels, None, margins=0, spacing=0)
         row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -68,52 +63,20 @@ class DecisionLine(QWidget):
     def show_decision(
         self, decision: Decision | None, usual: QFont, width: int, below: int = 0
     ) -> None:
-        """Show as many steps as fit into ``width``. If not even one step fits, hide the line.
+        """Show the check that decided. If there is none, or the line is wider than ``width``, hide the line.
 
         ``below`` is the empty space below the text, in pixels.
         """
-        for first, *others in _choices(decision):
-            texts = self.prefix + first, *others
-            fonts = [changed_font(usual, 1, bold=bool(at % 2)) for at in range(len(texts))]
-            widths = (
-                QFontMetrics(font, self).horizontalAdvance(text) + 1
-                for font, text in zip(fonts, texts, strict=True)
-            )
-            if sum(widths) <= width:
-                assert decision is not None
-                is_wrong = not decision.is_safe and any(step.correct for step in decision.steps)
-                set_style_property(self._labels[1], "tone", "broken" if is_wrong else "")
-                for label, font, text in zip(self._labels, fonts, texts, strict=True):
-                    label.setFont(font)
-                    set_plain(label, text)
-                    label.setVisible(bool(text))
-                self.setContentsMargins(0, 0, 0, below)
-                self.setFixedHeight(QFontMetrics(usual, self).height() + below)
-                self.show()
-                return
-        self.hide()
-
-
-def _choices(decision: Decision | None) -> Iterator[_Texts]:
-    """Yield ways to show a decision, the best one first. The step that matters most is never omitted."""
-    steps = decision.main_steps if decision is not None else []
-    if decision is None or not steps:
-        return
-    wrong = [at for at, step in enumerate(steps) if step.correct]
-    failed = [at for at, step in enumerate(steps) if step.phrase.holds is False]
-    at = (*wrong, *failed, len(steps) - 1)[0]
-    result = f" {ARROW}{decision.result}" if decision.result else ""
-
-    def texts(first: int, end: int) -> _Texts:
-        earlier = (["…"] if first > 0 else []) + [step.text for step in steps[first:at]]
-        later = [step.text for step in steps[at + 1 : end]] + (["…"] if end < len(steps) else [])
-        head = "".join(text + SEPARATOR for text in earlier)
-        tail = "".join(SEPARATOR + text for text in later)
-        if wrong or failed:
-            return head, steps[at].text, tail, result
-        return head + steps[at].text, "", tail, result
-
-    for first in range(at + 1):
-        yield texts(first, len(steps))
-    for end in range(len(steps) - 1, at, -1):
-        yield texts(at, end)
+        if decision is None or (check := decision.check) is None:
+            self.hide()
+            return
+        texts = self.prefix, check.text, f" {ARROW}{decision.outcome}" if decision.outcome else ""
+        is_wrong = bool(check.correct) and not decision.is_safe
+        set_style_property(self._labels[1], "tone", "broken" if is_wrong else "")
+        for label, text, is_bold in zip(self._labels, texts, (False, is_wrong, True), strict=True):
+            label.setFont(changed_font(usual, 1, bold=is_bold))
+            set_plain(label, text)
+            label.setVisible(bool(text))
+        self.setContentsMargins(0, 0, 0, below)
+        self.setFixedHeight(QFontMetrics(usual, self).height() + below)
+        self.setVisible(sum(label.sizeHint().width() for label in self._labels) <= width)

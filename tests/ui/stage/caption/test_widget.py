@@ -130,17 +130,16 @@ def test_the_texts_keep_their_size_at_every_width(qtbot: QtBot) -> None:
     assert len(sizes) == 1
 
 
-def test_a_narrow_line_keeps_the_failed_step_and_clips_nothing(qtbot: QtBot) -> None:
+def test_a_line_is_complete_or_hidden(qtbot: QtBot) -> None:
     band, decision = band_with_refusal(qtbot, 1_400)
-    shortened = 0
-    for width in range(1_400, 100, -20):
+    texts = set()
+    for width in range(1_400, 0, -20):
         band.steps.show_decision(decision, band.font(), width)
-        if text := band.steps.text:
-            shortened += text != decision.line
-            assert decision.main_steps[-1].text in text
+        texts.add(band.steps.text)
+        if band.steps.text:
             labels = [label for label in band.steps.findChildren(QLabel) if label.text()]
             assert sum(label.sizeHint().width() for label in labels) <= width
-    assert shortened
+    assert texts == {decision.line, ""}
 
 
 def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
