@@ -17,7 +17,11 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 FIRST_CLUSTER = Settings(
-    seed=4, disk_us=(0, 0), options=Options(machine="seats"), answers_only_asked=True
+    seed=4,
+    disk_us=(0, 0),
+    interrupts_writes=True,
+    options=Options(machine="seats"),
+    answers_only_asked=True,
 )
 """The window's new clusters: five servers that sell seats, and no client until the user sends a request.
 

@@ -13,7 +13,8 @@ from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.events import Wrote
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.world import World
 from raftviz.raft.state_machine import passenger_of
@@ -52,6 +53,8 @@ def failing_moves(move: object, moment: Moment) -> Iterator[FailingMove]:
     records = [*world.branch.records(first, len(world.branch))]
     flights = [flight for record in records for flight in record.flights]
     writers = {record.part for record in records if isinstance(record.event, Wrote)}
+    if world.settings.interrupts_writes:
+        writers.update(record.part for record in records if _has_saved(record))
     for mishap in Mishap:
         failing = attrs.evolve(move, mishap=mishap)
         reach = failing.reach
@@ -59,6 +62,13 @@ def failing_moves(move: object, moment: Moment) -> Iterator[FailingMove]:
         if hit or (mishap is Mishap.HOLD_WRITE and writers.intersection(reach.receivers)):
             clients = sorted((target for target in hit if target < 0), reverse=True)
             yield FailingMove(failing, mishap, tuple(clients))
+
+
+def _has_saved(record: Record) -> bool:
+    before, after = record.before, record.after
+    if not (isinstance(before, Host) and isinstance(after, Host)):
+        return False
+    return after.disk.durable != before.disk.durable
 
 
 def mishap_offers(moment: Moment, moves: Iterable[object]) -> Iterator[Offer]:

@@ -108,6 +108,7 @@ _SETTINGS = convert.table_of(
     limits_protection=None,
     ignores_removed=None,
     answers_only_asked=None,
+    interrupts_writes=None,
     seed=convert.plain(lambda value: integer(value, 0, 1 << 63)),
     options=convert.plain(_decode_options, _encode_options),
     **{

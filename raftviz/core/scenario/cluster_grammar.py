@@ -127,6 +127,7 @@ SETTINGS = (
     Setting("limit_protection", "limits_protection", _switch, _on_or_off),
     Setting("ignore_removed", "ignores_removed", _switch, _on_or_off),
     Setting("answer_only_asked", "answers_only_asked", _switch, _on_or_off),
+    Setting("interrupt_writes", "interrupts_writes", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
     Setting("drift", "drift", TokenStream.probability, percent_text),
     Setting("no_op", "no_op", _switch, _on_or_off, of_options=True),

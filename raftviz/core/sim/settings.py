@@ -67,6 +67,8 @@ class Settings:
     - ``answers_only_asked``: Whether a server answers only the requests that it has received since its last
       start. With “off”, a leader sends a result for each command that it applies, even if the client has
       asked another server.
+    - ``interrupts_writes``: Whether a move or a wrong decision can interrupt a disk write that needs no
+      time. With “off”, a move can hold a write only on a disk with a delay.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
     - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
     """
@@ -90,6 +92,7 @@ class Settings:
     limits_protection: bool = True
     ignores_removed: bool = True
     answers_only_asked: bool = False
+    interrupts_writes: bool = False
     batch_us: int = ms(5)
     drift: float = 0.0
     options: Options = attrs.field(factory=Options)

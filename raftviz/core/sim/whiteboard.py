@@ -20,7 +20,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Part, State
 from raftviz.core.sim.host import Host, begins_with_part
 from raftviz.core.sim.links.network import Flight, Network
-from raftviz.core.sim.links.reach import NO_REACH, Mishap, Reach
+from raftviz.core.sim.links.reach import NO_REACH, Reach
 from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.core.sim.pending_events import pending_events
 from raftviz.core.sim.units import NEVER, ms
@@ -90,7 +90,7 @@ class RunningMove:
         # A leader repairs a wiped follower only with its next heartbeat, which belongs to the retries of a copy.
         retries = any(explanation.reason is RESEND_LOST_ENTRIES for explanation in because)
         host = replace(part, timer_us=now_us if retries else NEVER, batch_us=NEVER, heard_us=None)
-        if self.reach.mishap == Mishap.HOLD_WRITE and host.id in self.reach.receivers:
+        if self.reach.holds_write(host.id):
             # If a change needs two writes, the server stops between them.
             writes = host.disk.writes
             finishing = writes[:1] if begins_with_part(writes) else ()

@@ -490,11 +490,18 @@ class World(ClientSimulator):
         return self.record(event, cause, host.id, after, (because,))
 
     def apply_transition(
-        self, event: Event, cause: int, host: Host, transition: Transition
+        self,
+        event: Event,
+        cause: int,
+        host: Host,
+        transition: Transition,
+        *,
+        has_responded: bool = False,
     ) -> Record:
         """Apply a result of the algorithm: write to disk, send messages and set the timer.
 
         Some messages wait until the disk writes have finished (see ``must_wait``).
+        If a server ``has_responded`` too early, it can still crash before its write.
         """
         server = host.server.id
         responder = Responder(host, self.send_all) if self.settings.answers_only_asked else None
@@ -502,9 +509,18 @@ class World(ClientSimulator):
         if transition.persist is not None or (host.disk.writes and transition.messages):
             was_idle = not host.disk.writes
             cluster = self.cluster_of(server) if self._odd_clusters else self.cluster
+            is_interrupted = self.settings.interrupts_writes and (
+                has_responded or (self._move is not None and self._move.reach.holds_write(server))
+            )
             try:
                 disk, transition = self.disks.write(
-                    host, transition, cluster, sender.send_all, self.time_us, self._count
+                    host,
+                    transition,
+                    cluster,
+                    sender.send_all,
+                    self.time_us,
+                    self._count,
+                    is_interrupted=is_interrupted,
                 )
             # An enabled bug caused this error after the server had written its data. So keep the
             # data on the disk.

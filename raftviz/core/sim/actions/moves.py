@@ -192,7 +192,8 @@ class ExchangeMove(Action):
         """Let the sender send its requests. They arrive in the next events."""
         self.check(world)
         for server in self.reach.receivers if self.reach.mishap == Mishap.HOLD_WRITE else ():
-            if not settings_of(world.settings, world.network, server).disk_us[1]:
+            has_delay = settings_of(world.settings, world.network, server).disk_us[1] > 0
+            if not (has_delay or world.settings.interrupts_writes):
                 raise NoEffect(f"the disk of {name(server)} needs no time, so no write can be held")
         if obstacle := self.result_obstacle(world.moment):
             raise NoEffect(obstacle)

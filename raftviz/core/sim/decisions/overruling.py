@@ -86,7 +86,8 @@ def deliver_with_answer(world: World, decision: OpenDecision, answer: int) -> No
         host = _send(world, host, transition, waits=answer == d.YES)
         transition = replace(transition, messages=())
     transition = replace(transition, because=wrong + transition.because)
-    world.apply_transition(event, flight.cause, host, transition)
+    has_responded = bool(wrong) and decision.name == d.SAVE and answer == d.NO
+    world.apply_transition(event, flight.cause, host, transition, has_responded=has_responded)
 
 
 def _send(world: World, host: Host, transition: Transition, *, waits: bool) -> Host:

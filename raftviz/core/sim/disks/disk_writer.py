@@ -43,10 +43,13 @@ class DiskWriter:
         send: Sender,
         time_us: int,
         cause: int,
+        *,
+        is_interrupted: bool,
     ) -> tuple[Disk, Transition]:
         """Start a disk write, if the state has changed, and send the messages that need not wait for it.
 
-        If the disk has no latency, write at once. ``cause`` is the number of the current event.
+        If the disk has no latency, write at once, unless the write ``is_interrupted``.
+        ``cause`` is the number of the current event.
         """
         disk, persist, server = host.disk, transition.persist, host.server.id
         if (
@@ -60,7 +63,7 @@ class DiskWriter:
             done_us = first.done_us + self._draw_latency(server, first.done_us)
             second = Write(persist, done_us, cause, messages)
             return replace(disk, writes=(*disk.writes, first, second)), transition
-        at_once = not disk.writes and self._latency_us[server][1] == 0
+        at_once = not disk.writes and self._latency_us[server][1] == 0 and not is_interrupted
         if persist is not None and at_once and host.can_write and not disk.fails:
             return write_at_once(host, transition, persist, cluster, send)
         now, messages = self.split_messages(transition, disk, cluster.options)

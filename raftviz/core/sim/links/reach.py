@@ -86,6 +86,10 @@ class Reach:
             return isinstance(flight.message, ClientResponse)
         return self.holds_all
 
+    def holds_write(self, server: int) -> bool:
+        """Return whether the disk write of a server waits for a later move."""
+        return self.mishap == Mishap.HOLD_WRITE and server in self.receivers
+
     def loses(self, flight: Flight) -> bool:
         """Return whether a message is lost on its way."""
         if self.mishap == Mishap.LOSE_REQUEST:

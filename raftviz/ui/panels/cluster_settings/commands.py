@@ -55,6 +55,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     _switch(
         "parallel_write", "Send while writing", "Alt+Shift+I",
-        "A leader sends an entry while it writes the entry to its own disk (parallel_write).",
+        "A leader sends an entry while it writes the entry to its own disk (parallel_write). "
+        "This saves time only if the disk has a delay.",
     ),
 )  # fmt: skip

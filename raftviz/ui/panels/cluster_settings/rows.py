@@ -125,7 +125,7 @@ ROWS = (
         setting="heartbeat_us",
     ),
     SettingRow(
-        "Disk", "The time that a server needs to write to its disk.",
+        "Disk", "The time that a server needs to write to its disk. A crash during this time loses the write.",
         "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000, has_zero=True),
         is_range=True, setting="disk_us",
     ),
