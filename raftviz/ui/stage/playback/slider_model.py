@@ -66,6 +66,12 @@ class TermSpan:
     leaders: tuple[int, ...]
     had_leader: bool
 
+    def colored_term(self, moment: Moment) -> int:
+        """Return the term whose color the span has, or 0 if the user may know that no server leads."""
+        recording = moment.history.recording
+        is_known = moment.secrecy.shows_leader_names and (recording is None or recording.complete)
+        return 0 if is_known and not self.leaders else self.term
+
     def wordings(self, moment: Moment) -> tuple[str, ...]:
         """Return who leads the term, longest wording first, unless ``moment`` hides this."""
         if not self.term or not moment.secrecy.shows_leader_names:

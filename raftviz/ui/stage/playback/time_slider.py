@@ -1,4 +1,4 @@
-"""A slider for the displayed time. It is colored by term, and shows important events and bookmarks."""
+"""A slider for the displayed time. It has the colors of the leaders' terms, and shows important events and bookmarks."""
 
 from bisect import bisect_right
 from functools import partial
@@ -175,7 +175,7 @@ class TimeSlider(QWidget):
         return self.x_of(self._moment.branch.time_at(count))
 
     def parts(self) -> list[tuple[float, float, int, tuple[str, ...]]]:
-        """Return the left end, the right end, the term and the wordings of each part of the track."""
+        """Return both ends, the term of the color and the wordings of each part. The term 0 is gray."""
         secrecy, spans, head = self._moment.secrecy, self._spans, self.x_of(self._head)
         if secrecy.hides_cluster or not secrecy.shows_terms or not spans:
             return [(self.x_of(self._begin), head, 0, ())]
@@ -185,7 +185,9 @@ class TimeSlider(QWidget):
             following = bisect_right(spans, left + 1, key=lambda span: self._x_after(span.count))
             span = spans[max(0, following - 1)]
             right = self._x_after(spans[following].count) if following < len(spans) else head
-            parts.append((left, right, span.term, span.wordings(self._moment)))
+            parts.append(
+                (left, right, span.colored_term(self._moment), span.wordings(self._moment))
+            )
             left = right
         return parts
 
@@ -293,8 +295,8 @@ class TimeSlider(QWidget):
         for term, group in groupby(self.parts(), key=itemgetter(2)):
             parts, color = [*group], self._theme.term(term)
             left, width = parts[0][0], parts[-1][1] - parts[0][0]
-            painter.setPen(Qt.PenStyle.NoPen)
-            painter.setBrush(QColor(color.fill if term else self._theme.edge))
+            painter.setPen(QPen(Qt.PenStyle.NoPen) if term else QPen(QColor(self._theme.edge)))
+            painter.setBrush(QColor(color.fill))
             painter.drawRoundedRect(QRectF(left, top, max(width - 2, width / 2), height), 5, 5)
             painter.setPen(QColor(color.on_fill))
             for start, end, _, texts in parts:

@@ -62,6 +62,10 @@ def test_the_part_of_a_leader_ends_with_its_crash(slider: TimeSlider) -> None:
     assert right == slider.x_of(ms(600))
 
 
+def test_only_a_part_with_a_leader_has_the_color_of_its_term(slider: TimeSlider) -> None:
+    assert [term for _, _, term, _ in slider.parts()] == [0, 0, 1, 0, 0, 2]
+
+
 def test_an_isolated_candidate_does_not_replace_the_leader(
     person: Person, slider: TimeSlider
 ) -> None:
