@@ -258,11 +258,14 @@ class VisibleTimeRange:
         self.look(self.scale.fitted(last_us, self.begins_us))
         self._fits = True
 
-    def open_on(self, first_us: int, last_us: int) -> None:
-        """Show this period with margins, unless the user has chosen a range. Include a time cursor near it."""
+    def open_on(self, first_us: int, last_us: int, legible_us: int = _SHORTEST_FIT_US) -> None:
+        """Show this period with margins, unless the user has chosen a range. Include a time cursor near it.
+
+        A short period is extended, but not beyond the length ``legible_us``.
+        """
         if not self._untouched:
             return
-        span_us = max(last_us - first_us, _SHORTEST_FIT_US)
+        span_us = max(last_us - first_us, min(legible_us, _SHORTEST_FIT_US))
         start_us = max(first_us - 0.1 * span_us, self.begins_us)
         end_us = max(last_us + 0.1 * span_us, start_us + span_us)
         if self._now_us <= end_us + span_us / 2:

@@ -32,6 +32,9 @@ WHOLE_WAY = 1_000_000
 _ACTIVITY_US = 2_000_000
 """The longest period on which the timeline opens. It has room for several failed elections."""
 
+_LEGIBLE_ROUNDS = 8
+"""The timeline opens on the messages of at most so many round trips to all servers."""
+
 _STATUS = {status: StatusCode[status.name] for status in Status}
 _ROLES = {words: role for role, words in ROLE_WORDS.items()}
 
@@ -152,8 +155,14 @@ class TimelineIndex(BranchIndex):
         if not len(events):
             return None
         last_us = self.branch[int(events.max())].time_us
-        first = events[events >= self.branch.count_at(last_us - _ACTIVITY_US)].min()
-        return self.branch[int(first)].time_us, last_us
+        earliest = self.branch.count_at(last_us - self.legible_us(last_us))
+        return self.branch[int(events[events >= earliest].min())].time_us, last_us
+
+    def legible_us(self, end_us: int) -> int:
+        """Return the length of the longest period before ``end_us`` whose messages a reader can tell apart."""
+        since = self.legs.column("since")
+        first = int(since.searchsorted(end_us)) - 2 * _LEGIBLE_ROUNDS * self.servers
+        return _ACTIVITY_US if first <= 0 else min(_ACTIVITY_US, end_us - int(since[first]))
 
     def _begin_fresh(self) -> None:
         self.legs = Columns(

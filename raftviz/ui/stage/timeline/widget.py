@@ -158,10 +158,12 @@ class TimelineView(TimeChart):
         self._read_on()
 
     def _open(self, index: "TimelineIndex", moment: Moment) -> None:
-        period = index.last_activity(moment.count)
-        if period is None or moment.history.is_from_logs:  # logs contain no idle heartbeats
-            period = moment.branch.begins_us, self.head_us
-        self._window.open_on(*period)
+        begins_us = moment.branch.begins_us
+        if moment.history.is_from_logs:  # logs contain no idle heartbeats
+            self._window.open_on(begins_us, self.head_us)
+        else:
+            first_us, last_us = index.last_activity(moment.count) or (begins_us, begins_us)
+            self._window.open_on(first_us, last_us, index.legible_us(last_us))
 
     @guarded
     def _read_on(self) -> None:

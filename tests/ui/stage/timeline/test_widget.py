@@ -558,6 +558,32 @@ def test_the_timeline_opens_on_the_last_thing_that_happened(view: TimelineView) 
     assert ms(2_500) < view.scale.start_us < ms(3_000) < view.scale.end_us < ms(4_000)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("requests_ms", [10, 100, 600])
+def test_after_a_long_run_the_timeline_opens_on_few_messages(
+    view: TimelineView, requests_ms: int
+) -> None:
+    world = World.at(new_history(Settings(requests_us=ms(requests_ms))))
+    view.hide()
+    world.run_until(ms(2_500))
+    view.show_moment(now(world))
+    view.show()
+
+    assert 10 < len(view._shown().picture.arrows) < 120
+    assert view.scale.start_us < world.time_us < view.scale.end_us
+
+
+def test_at_the_start_of_a_long_run_the_timeline_opens_on_its_beginning(
+    view: TimelineView, world: World
+) -> None:
+    view.hide()
+    world.run_until(ms(2_000))
+    view.show_moment(at(world, 0))
+    view.show()
+
+    assert view.scale.start_us < 0 < view.scale.end_us < ms(600)
+
+
 def test_after_opening_a_step_brings_the_cursor_into_view(view: TimelineView) -> None:
     world = reopen_after_idle_time(view)
     world.run_until(ms(6_001))
