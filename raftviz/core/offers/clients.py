@@ -1,6 +1,6 @@
 """The offers that let clients write, read and ask again."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
 import attrs
@@ -11,7 +11,52 @@ from raftviz.core.sim.actions.possible_moves import next_command, read_command
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.history import Moment
-from raftviz.raft.server import Leader
+from raftviz.core.sim.members import members_at
+from raftviz.raft.server import Leader, Server
+
+NO_RUNNING_SERVER = "no server is running"
+
+
+def leader_write_offer(moment: Moment, command: str) -> Offer:
+    """Return the write of a client that asks the leader, and waits there."""
+    names = "request", "Write", "Write to"
+    return _at_leader(moment, names, lambda server: acts.Request(command, server, waits=True))
+
+
+def _at_leader(
+    moment: Moment, names: tuple[str, str, str], action_at: Callable[[int], acts.Action]
+) -> Offer:
+    """Return the offer of an action at the leader, or a group if several servers lead.
+
+    ``names`` are the id, the label, and the words of the title before the server.
+    """
+    id_, label, words = names
+    servers = _servers_to_ask(moment)
+    if not servers:
+        return offer_of(moment, (id_, label, label), action_at(1), NO_RUNNING_SERVER)
+    offers = []
+    for server in servers:
+        title = f"{words} {moment.naming.name(server.id)}"
+        if isinstance(server.role, Leader):
+            title += f" (leader of term {server.current_term})"
+        offers.append(offer_of(moment, (id_, label, title), action_at(server.id)))
+    if len(offers) == 1:
+        return offers[0]
+    # With the id of the command, a menu would show this command in the place of each choice.
+    return group_of(id_, label, lambda: (attrs.evolve(offer, id="ask-at") for offer in offers))
+
+
+def _servers_to_ask(moment: Moment) -> list[Server]:
+    """Return the running leaders, the newest first.
+
+    Without a leader, return one running server: if possible, a member that names no former leader.
+    """
+    running = [host.server for host in moment.state.hosts.values() if host.is_up]
+    if leaders := [server for server in running if isinstance(server.role, Leader)]:
+        return sorted(leaders, key=lambda server: -server.current_term)
+    members = members_at(moment).configuration.members
+    running.sort(key=lambda server: (server.id not in members, bool(server.leader_id)))
+    return running[:1]
 
 
 def write_offer(moment: Moment, server: int) -> Offer:
@@ -71,9 +116,24 @@ def _request(
 
 def client_offers(moment: Moment, client: int) -> Iterator[Offer]:
     """Yield what the client with this address can do."""
-    yield group_of("ask-again", "Ask again", partial(repetitions, moment, client))
+    yield ask_again_offer(moment, client)
+    known = moment.state.clients.get(client)
+    # “Send now” would let a waiting client search for the leader from then on.
+    waits = moment.is_free_play and known and known.operation and known.operation.waits
     names = "wake", "Send now", f"Let {moment.naming.name(client)} send now"
-    yield offer_of(moment, names, acts.Wake(-client), has_button=not moment.network.is_whiteboard)
+    has_button = not (moment.network.is_whiteboard or waits)
+    yield offer_of(moment, names, acts.Wake(-client), has_button=has_button)
+    if moment.is_free_play:
+        choices = partial(repetitions, moment, client)
+        yield group_of("ask-server", "Ask a server", choices, has_button=False)
+
+
+def ask_again_offer(moment: Moment, client: int) -> Offer:
+    """Return the repetition of a request. In free play it goes to the leader, and elsewhere the user chooses."""
+    if not moment.is_free_play:
+        return group_of("ask-again", "Ask again", partial(repetitions, moment, client))
+    names = "ask-again", "Ask again", f"Let {moment.naming.name(client)} ask again at"
+    return _at_leader(moment, names, partial(acts.Wake, -client))
 
 
 def repetitions(moment: Moment, client: int) -> Iterator[Offer]:

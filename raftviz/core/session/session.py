@@ -273,12 +273,12 @@ class Session(HistoryCursor):
         """Whether an action now continues the current branch. Otherwise, the action creates a new branch."""
         return self.at_end and self._time_us >= self.branch.forked_us
 
-    def as_meant(self, act: Action, *, is_server_chosen: bool = True) -> Action:
+    def as_meant(self, act: Action, *, client_waits: bool = True) -> Action:
         """Complete an action of the user. A passenger gets a client, which waits at a chosen server.
 
         In a lesson, each client repeats its request by itself, because the tasks rely on this.
         """
-        waits = is_server_chosen and not self._lesson_chooses_picture
+        waits = client_waits and not self._lesson_chooses_picture
         if waits and isinstance(act, Request | Wake) and act.target:
             act = attrs.evolve(act, waits=True)
         return with_own_client(act, self.moment)

@@ -715,6 +715,11 @@ class Moment:
     staging: Staging = UNSTAGED
 
     @property
+    def is_free_play(self) -> bool:
+        """Whether the run is simulated, and belongs to no lesson and no slide."""
+        return not (self.staging.is_lesson or self.staging.is_slide or self.history.is_recording)
+
+    @property
     def permissions(self) -> Permissions:
         """What the user may do at this moment."""
         is_fixed = self.history.is_recording and not self.history.is_live

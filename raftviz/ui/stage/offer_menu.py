@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QAction
+from PySide6.QtGui import QAction, QCursor
 from PySide6.QtWidgets import QMenu, QWidget
 
 from raftviz.core.offers.mishaps import MISHAP
@@ -20,6 +20,18 @@ def offer_menu(offers: Iterable[Offer], take: Take, parent: QWidget) -> QMenu:
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     menu.addActions([*offer_entries(offers, take, menu)])
     return menu
+
+
+def take_or_choose(
+    offer: Offer, take: Take, parent: QWidget, button: QWidget | None = None
+) -> None:
+    """Take an offer. For a group, open the menu of its choices below a button, or else at the mouse."""
+    if offer.obstacle or not offer.is_group:
+        take(offer)
+        return
+    menu = offer_menu(offer.choices, take, parent)
+    menu.popup(button.mapToGlobal(button.rect().bottomLeft()) if button else QCursor.pos())
+    menu.setActiveAction(menu.actions()[0])
 
 
 def offer_entries(

@@ -18,6 +18,7 @@ from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.explain.outcomes import violation_headline
 from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.waiting_clients import waiting_reasons
 from raftviz.core.offers.listing import CLUSTER_OFFERS, offers_for
 from raftviz.core.offers.offer import Offer
 from raftviz.core.properties.properties import harmful
@@ -350,7 +351,8 @@ class SessionController(SessionSelector):
         before = self.session.cursor
         self.travel(partial(cursor.step_whole, back=back))
         if not back and self.session.cursor == before and self.session.is_quiet:
-            self.show_status(f"{QUIET} To run the clock anyway, click “Play”.")
+            reasons = waiting_reasons(self.session.moment)
+            self.show_status(f"{reasons or QUIET} To run the clock anyway, click “Play”.")
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""
@@ -453,13 +455,13 @@ class SessionController(SessionSelector):
         return CLUSTER_OFFERS[command](self.acting_moment) if command in CLUSTER_OFFERS else None
 
     def dispatch(
-        self, act: Action, *, after: tuple[Action, ...] = (), is_server_chosen: bool = True
+        self, act: Action, *, after: tuple[Action, ...] = (), client_waits: bool = True
     ) -> None:
         """Perform an action of the user at the displayed time.
 
         If the action fails, has no effect or creates a branch, show a message in the status
         bar. The clock keeps running, or stays paused. The action happens ``after`` other actions that
-        prepare it, and one undo reverts them all. Unless ``is_server_chosen``, a client tries other servers, too.
+        prepare it, and one undo reverts them all. Unless the ``client_waits``, it tries other servers, too.
         """
         if refusal := refusal_of(self.session, self.session.as_meant(act), after):
             self._refuse(refusal)
@@ -467,7 +469,7 @@ class SessionController(SessionSelector):
         self.acting.emit()
         branch, act = (
             self.session.branch,
-            self.session.as_meant(act, is_server_chosen=is_server_chosen),
+            self.session.as_meant(act, client_waits=client_waits),
         )
         try:
             record = dispatch_together(self.session, (*after, act))

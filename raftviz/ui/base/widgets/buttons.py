@@ -87,6 +87,18 @@ def action_button(action: QAction) -> QtWidgets.QToolButton:
     return button
 
 
+def button_of(action: QAction, window: QtWidgets.QWidget) -> QtWidgets.QToolButton | None:
+    """Return the visible button of a command in a window, or None."""
+    for button in action.associatedObjects():
+        if (
+            isinstance(button, QtWidgets.QToolButton)
+            and button.isVisible()
+            and button.window() is window
+        ):
+            return button
+    return None
+
+
 def action_check_box(action: QAction) -> CheckBox:
     """Return a check box for a setting that has a menu entry.
 

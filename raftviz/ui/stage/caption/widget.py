@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 from raftviz.core.explain.decision_steps import Decision, decision_at
 from raftviz.core.explain.outcomes import explained_count, protection_note, silence
 from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
 from raftviz.core.session.steps import last_step
@@ -278,8 +279,10 @@ class Caption(QFrame):
         self._arrange()
 
     def show_silence(self, moment: Moment) -> None:
-        """After the sentence about the event, say whether heartbeats are missing or block an election."""
-        silent = "" if self._has_caption else silence(moment) or protection_note(moment)
+        """After the sentence about the event, say why clients wait, or that heartbeats are missing or block an election."""
+        silent = ""
+        if not self._has_caption:
+            silent = silence(moment) or protection_note(moment) or waiting_note(moment)
         if silent != self._silence:
             self._silence = silent
             self._say(self._event_text)

@@ -48,6 +48,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_idle: bool = False
     is_passenger: bool = False
     is_rejected: bool = False
+    stays: bool = False
+    """Whether the client asks no other server by itself. Then even its short statuses name its server."""
     has_left: bool = False
     contact: int = 0
     verb: str = "got"
@@ -56,15 +58,16 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def statuses(self) -> tuple[str, ...]:
         """Complete wordings of what the client waits for or got, the longest first."""
+        places = (f"at {self.asked}", self.asked) if self.stays else ()
         if self.is_rejected:
-            return f"rejected by {self.asked}", "rejected"
+            return f"rejected by {self.asked}", *places, "rejected"
         if self.receipts:
             receipts = ", then ".join(self.receipts) + (" ✗" if self.is_broken else "")
             clause = f"{self.verb} {receipts}".lstrip()
             return f"then {clause}" if self.is_later else clause, receipts
         if not self.asked:
             return ("",)
-        short = f"waits at {self.asked}", "waits"
+        short = f"waits at {self.asked}", *places, "waits"
         return short if self.is_passenger else (f"waits for {self.command} at {self.asked}", *short)
 
     @property
@@ -152,7 +155,12 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         if len(command) > _LONGEST_COMMAND:
             command = command[: _LONGEST_COMMAND - 1] + "…"
         command += "'s seat" if passenger else ""
-        return state(command, naming.name(operation.asked), is_rejected=is_rejected(moment, client))
+        return state(
+            command,
+            naming.name(operation.asked),
+            is_rejected=is_rejected(moment, client),
+            stays=operation.waits,
+        )
     response = last_response(moment, client.id)
     holder = ticket_holder(*response) if response else ""
     if not secrecy.shows_receipts:

@@ -1,5 +1,6 @@
 """The clients that offer *Ask again*, because they do not ask again by themselves."""
 
+from raftviz.core.explain.waiting_clients import why_waiting
 from raftviz.core.session.moves import rests
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address
@@ -12,5 +13,7 @@ def stuck_clients(moment: Moment) -> set[Address]:
     clients = moment.state.clients
     if moment.network.is_whiteboard:
         return {*clients} if rests(moment) else set()
+    if moment.is_free_play:
+        return {client.id for client in clients.values() if why_waiting(moment, client)}
     operations = ((address, client.operation) for address, client in clients.items())
     return {address for address, sent in operations if sent and sent.waits}

@@ -4,20 +4,20 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QObject, QRect, Qt
 
-from raftviz.core.offers.clients import repetitions
+from raftviz.core.offers.clients import ask_again_offer
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.stage.model.stuck_clients import stuck_clients
-from raftviz.ui.stage.offer_menu import offer_menu
-from raftviz.ui.stage.ring.display import RingDisplay
+from raftviz.ui.stage.offer_menu import take_or_choose
 from raftviz.ui.stage.ring.layout_types import small_font
+from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
 class AskButtons(QObject):
     """Shows the buttons of the clients that do not ask again by themselves."""
 
-    def __init__(self, canvas: RingDisplay, can_ask: Callable[[], bool]) -> None:
+    def __init__(self, canvas: ClusterCanvas, can_ask: Callable[[], bool]) -> None:
         super().__init__(canvas)
         self._canvas, self._can_ask = canvas, can_ask
         self._buttons: dict[Address, OptionButton] = {}
@@ -52,15 +52,11 @@ class AskButtons(QObject):
             button = self._buttons[client] = OptionButton(self._canvas)
             button.setObjectName("move")
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-            button.clicked.connect(lambda: self._open_menu(client))
+            button.clicked.connect(lambda: self._ask(client))
         return self._buttons[client]
 
-    def _open_menu(self, client: Address) -> None:
+    def _ask(self, client: Address) -> None:
         canvas, button = self._canvas, self._buttons[client]
         if canvas.moment is not None and self._can_ask():
-            menu = offer_menu(
-                repetitions(canvas.moment, client),
-                lambda offer: canvas.acted.emit(offer.action),
-                canvas,
-            )
-            menu.popup(button.mapToGlobal(button.rect().bottomLeft()))
+            offer = ask_again_offer(canvas.moment, client)
+            take_or_choose(offer, canvas.offer_taken.emit, canvas, button)

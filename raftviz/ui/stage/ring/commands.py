@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from PySide6.QtGui import QCursor
-
 from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import READ
@@ -12,7 +10,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import REQUESTS_US, Says, WindowCommand, requires
-from raftviz.ui.stage.offer_menu import offer_menu
+from raftviz.ui.stage.offer_menu import take_or_choose
 from raftviz.ui.stage.ring.controller import ClusterController
 from raftviz.ui.stage.ring.members_dialog import ask_members
 from raftviz.ui.stage.ring.requests import RequestController
@@ -44,13 +42,8 @@ def action_command(
         return offer_of(context.controller.acting_moment, (id_, title, title), unselected)
 
     def run(context: AppContext) -> None:
-        controller, offer = context.controller, find(context)
-        if offer and offer.is_group:
-            menu = offer_menu(offer.choices, controller.take, context.window)
-            menu.popup(QCursor.pos())
-            menu.setActiveAction(menu.actions()[0])
-        elif offer:
-            controller.take(offer)
+        if offer := find(context):
+            take_or_choose(offer, context.controller.take, context.window)
 
     @requires(hint or f"Select a {'message' if group == 'Message' else 'server'} first.")
     def can(context: AppContext) -> bool:
@@ -117,8 +110,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
-        "Let a client write to the server that the client believes to be the leader.",
-        lambda c: c.get(RequestController).send_suggestion(),
+        "Let a client write to the leader. If several servers lead, choose one.",
+        lambda c: c.get(RequestController).write(),
         short="Write", acts=(acts.Request,), formerly=("Send a request",),
     ),
     action_command(
@@ -210,7 +203,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Wake, ("ask-again", "Ask again…", "Message"), "",
-        "Let the selected client repeat its request to a server that you choose.",
+        "Let the selected client repeat its request to the leader. In a lesson, you choose the server.",
         hint="Select a client first.",
     ),
     action_command(
@@ -285,7 +278,8 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Tear, ("tear", "Crash during a write", "Disk"), "Shift+K",
-        "Crash the selected server while it writes to its disk. The data of this write is lost.",
+        "Crash the selected server while it writes to its disk. The data of this write is lost. "
+        "If the disk saves at once, first give it a delay in “Network”.",
         formerly=("Crash while writing",),
     ),
     action_command(

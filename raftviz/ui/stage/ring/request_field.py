@@ -3,7 +3,7 @@
 import attrs
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QButtonGroup, QFrame, QGridLayout, QLineEdit, QToolButton
+from PySide6.QtWidgets import QButtonGroup, QFrame, QGridLayout, QLineEdit
 
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.types import Request
@@ -14,7 +14,14 @@ from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import mono_font
-from raftviz.ui.base.widgets.buttons import OptionButton, action_check_box, push_button, tool_button
+from raftviz.ui.base.widgets.buttons import (
+    CheckBox,
+    OptionButton,
+    action_check_box,
+    button_of,
+    push_button,
+    tool_button,
+)
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
@@ -46,14 +53,13 @@ class RequestField(QFrame):
     """
 
     request_wanted = Signal(object, bool)
-    """Emitted with the ``Request`` that the user wants to send, and whether the user chose its server."""
+    """Emitted with the ``Request`` that the user wants to send, and whether its client waits."""
     cancelled = Signal()
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
         self._window, self._controller = context.window, context.controller
         self._action = context.actions["type-request"]
-        self._has_chosen = False
         self.setProperty("card", "true")
         self.setProperty("focused", "true")
         self.setAccessibleName("Write")
@@ -68,6 +74,10 @@ class RequestField(QFrame):
         self._grid = QGridLayout()
         self._grid.setSpacing(4)
         self.note = text_label(tone="muted")
+        self.retries = CheckBox("Search for the leader and retry")
+        self.retries.setToolTip(
+            "Without a result, the client asks one server after another by itself."
+        )
         self.regular = action_check_box(context.actions["requests"])
         self.regular.setText("Another client writes every 100 ms")
         self.cancel = push_button("Cancel", self.cancelled.emit)
@@ -75,10 +85,11 @@ class RequestField(QFrame):
         self.send.setProperty("primary", "true")
         column_layout(
             self, row_layout(None, field_label("Command", self.line), self.line, spacing=10),
-            self.error, self.commands, self._grid, self.note, row_layout(None, None, self.cancel, self.send),
-            self.regular, margins=_PADDING, spacing=8,
+            self.error, self.commands, self._grid, self.note, self.retries,
+            row_layout(None, None, self.cancel, self.send), self.regular, margins=_PADDING, spacing=8,
         )  # fmt: skip
-        self.regular.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        for box in (self.retries, self.regular):
+            box.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.send.clicked.connect(self._send)
         self.line.returnPressed.connect(self._send)
         self.line.textEdited.connect(lambda: self._show_error(""))
@@ -98,9 +109,10 @@ class RequestField(QFrame):
         return None if self._moment.history.is_live else self.servers.checkedId()
 
     @property
-    def _is_server_chosen(self) -> bool:
-        """Whether the server is the user's choice. In a partition, accepting the suggestion chooses a side."""
-        return self._has_chosen or bool(self._moment.network.groups)
+    def _offers_retries(self) -> bool:
+        """The clients of lessons and real clusters always retry, and the whiteboard has no timers."""
+        moment = self._moment
+        return (moment.is_free_play or moment.staging.is_slide) and not moment.network.is_whiteboard
 
     def open(self, suggestion: str) -> None:
         """Show the field with a suggested command. Typing replaces the suggestion."""
@@ -114,7 +126,8 @@ class RequestField(QFrame):
                 self._grid.addWidget(button, *divmod(place, _COLUMNS))
             target = suggested_target(self._moment, self._controller.selected_server)
             self.servers.button(target).setChecked(True)
-            self._has_chosen = target == self._controller.selected_server
+        self.retries.setChecked(False)
+        self.retries.setVisible(self._offers_retries)
         self.line.setText(suggestion)
         self.line.setPlaceholderText(suggestion)
         self.line.selectAll()
@@ -145,7 +158,6 @@ class RequestField(QFrame):
     def _choose(self, server: int) -> None:
         if self.target is not None:
             self.servers.button(server).setChecked(True)
-            self._has_chosen = True
             self._update()
 
     def _update(self) -> None:
@@ -183,7 +195,7 @@ class RequestField(QFrame):
             return
         assert isinstance(typed, Request)
         request = attrs.evolve(typed, target=typed.target or self.target)
-        self.request_wanted.emit(request, self._is_server_chosen or typed.target is not None)
+        self.request_wanted.emit(request, not self.retries.isChecked())
 
     def _show_error(self, text: str) -> None:
         commands = commands_text(self._moment.history.settings.options.machine)
@@ -208,17 +220,12 @@ class RequestField(QFrame):
         ]
         self.note.setMinimumHeight(max(heights, default=0))
         self.resize(width, self.heightForWidth(width))
-        for button in self._action.associatedObjects():
-            if (
-                isinstance(button, QToolButton)
-                and button.isVisible()
-                and button.window() is self._window
-            ):
-                corner = button.mapTo(self._window, button.rect().topRight())
-                above = corner.y() - self.height() - _MARGIN
-                top = above if above >= 0 else corner.y() + button.height() + _MARGIN
-                self.move(max(0, corner.x() - width), top)
-                return
+        if button := button_of(self._action, self._window):
+            corner = button.mapTo(self._window, button.rect().topRight())
+            above = corner.y() - self.height() - _MARGIN
+            top = above if above >= 0 else corner.y() + button.height() + _MARGIN
+            self.move(max(0, corner.x() - width), top)
+            return
         toolbar = self._window.menuWidget()
         top = toolbar.height() if toolbar is not None and toolbar.isVisible() else _MARGIN
         self.move(QPoint(max(0, self._window.width() - width - _MARGIN), top))

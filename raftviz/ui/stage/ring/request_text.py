@@ -62,7 +62,7 @@ def target_note(moment: Moment, server: int) -> str:
 def _about_server(moment: Moment, host: Host) -> Text:
     name = moment.naming.mention(host.id)
     if not host.is_up:
-        return say("{name} is not running, so the client will try another server.", name=name)
+        return say("{name} is not running, so it cannot respond.", name=name)
     if isinstance(host.server.role, Leader):
         return say(
             "{name} is the leader[ of <term> {term}].", name=name, term=host.server.current_term

@@ -5,14 +5,15 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 from PySide6.QtGui import QCursor
 
-from raftviz.core.offers.clients import read_offer
-from raftviz.core.offers.offer import possible
+from raftviz.core.offers.clients import leader_write_offer, read_offer
+from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.sim.actions.possible_moves import next_command
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.stage.offer_menu import offer_menu
+from raftviz.ui.base.widgets.buttons import button_of
+from raftviz.ui.stage.offer_menu import offer_menu, take_or_choose
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 if TYPE_CHECKING:
@@ -43,6 +44,22 @@ class RequestController(QObject):
         if machine == "seats":
             return next_command(session.moment.state, machine)
         return generate_command(machine, "abc"[number % 3], number, -1)
+
+    def write(self) -> None:
+        """Send the suggested command to the leader. Outside free play, the client searches for the leader."""
+        context, session = self._context, self._controller.session
+        if not session.moment.is_free_play:
+            self.send_suggestion()
+            return
+        if session.is_on_whiteboard:
+            self._controller.finish_move()  # This move can elect the leader.
+        offer = leader_write_offer(session.moment, self._suggestion)
+        button = button_of(context.actions["request"], context.window)
+        take_or_choose(offer, self._take_write, context.window, button)
+
+    def _take_write(self, offer: Offer) -> None:
+        self._sent += 1
+        self._controller.take(offer)
 
     def send_suggestion(self, server: int | None = None) -> None:
         """Let a client send the suggested command to a server.
@@ -94,7 +111,7 @@ class RequestController(QObject):
             self.field.put_away()
             self._context.update_actions()
 
-    def _send(self, request: Request, is_server_chosen: bool) -> None:  # noqa: FBT001 - from a signal
+    def _send(self, request: Request, client_waits: bool) -> None:  # noqa: FBT001 - from a signal
         self._close()
         self._sent += 1
-        self._controller.dispatch(request, is_server_chosen=is_server_chosen)
+        self._controller.dispatch(request, client_waits=client_waits)

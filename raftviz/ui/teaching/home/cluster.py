@@ -7,7 +7,6 @@ works before the window is built.
 import gc
 from collections.abc import Callable
 
-import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
@@ -15,13 +14,16 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from raftviz.core.explain.outcomes import Headline
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.waiting_clients import waiting_note
+from raftviz.core.offers.clients import leader_write_offer
+from raftviz.core.offers.offer import Offer
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.actions.types import Crash, Heal, Request, Restart
+from raftviz.core.sim.actions.types import Crash, Heal, Restart
 from raftviz.core.sim.clients.client import generate_command
-from raftviz.core.sim.history import State
+from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.raft.sentences import say
@@ -33,15 +35,12 @@ from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.stage.offer_menu import offer_menu
+from raftviz.ui.stage.offer_menu import offer_menu, take_or_choose
 from raftviz.ui.stage.offer_row import OfferRow
 from raftviz.ui.stage.ring.planned_partition import PlannedPartition
 from raftviz.ui.stage.ring.touch.controller import connect_pointer
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.home.sheet import text_button
-
-_SETTINGS = attrs.evolve(FIRST_CLUSTER, client_timeout_us=ms(100))
-"""A client tries the next server before an election begins. Otherwise its booking would seem to be lost."""
 
 _FIRST_WRITES_MS = (240, 330, 420)
 """The times of the writes with which the run begins. The cluster has a leader before the first one."""
@@ -78,6 +77,8 @@ class HomeCluster(QWidget):
         self._writes = len(_FIRST_WRITES_MS)
         self._acted_at = 0
         """The number of events at the last action of the user, or 0."""
+        self._waiting = ""
+        """Why passengers still wait, or an empty text."""
         self.stage = stage = Stage()
         stage.rests_slowly, stage.logs_share = True, _LOGS_SHARE
         stage.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
@@ -159,7 +160,8 @@ class HomeCluster(QWidget):
 
     def _write(self) -> None:
         self._writes += 1
-        self.controller.dispatch(_booking(self._writes))
+        offer = _booking(self.controller.session.moment, self._writes)
+        take_or_choose(offer, self.controller.take, self, self.write)
 
     def _split_or_heal(self) -> None:
         state, leader = self._state, leader_of(self._state.hosts)
@@ -207,6 +209,9 @@ class HomeCluster(QWidget):
             gc.collect()  # The collector runs too rarely to free the runs of several hours.
             return
         self.stage.show_moment(session.moment)
+        if (waiting := waiting_note(session.moment)) != self._waiting:
+            self._waiting = waiting
+            self._show_sentence()
         crashed, has_leader = self._crashed, leader_of(self._state.hosts) is not None
         for button, is_possible in ((self.crash, has_leader), (self.restart, crashed)):
             if button.hasFocus() and not is_possible:
@@ -229,7 +234,15 @@ class HomeCluster(QWidget):
             point = _takeover(point, self.controller.session) or point
         self.stage.set_subject(point.subject if point else NO_SUBJECT)
         state = "This cluster is running." if self._runs else "This cluster is paused."
-        self.sentence.setText(point.headline.sentence if point else state)
+        self.sentence.setText(self._with_waiting(point.headline.sentence) if point else state)
+
+    def _with_waiting(self, sentence: str) -> str:
+        """Add why passengers still wait. If both texts do not fit, the older news gives way."""
+        if not self._waiting:
+            return sentence
+        both, room = f"{sentence} {self._waiting}", self.sentence.rect()
+        needed = self.sentence.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, both)
+        return both if needed.height() <= room.height() else self._waiting
 
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
@@ -264,16 +277,18 @@ def _takeover(point: StagePoint, session: Session) -> StagePoint | None:
     return StagePoint(Headline(sentence, ""), NO_SUBJECT)
 
 
-def _booking(number: int) -> Request:
-    return Request(generate_command(_SETTINGS.options.machine, "", number, -1))
+def _booking(moment: Moment, number: int) -> Offer:
+    return leader_write_offer(
+        moment, generate_command(FIRST_CLUSTER.options.machine, "", number, -1)
+    )
 
 
 def _first_run() -> Session:
     """Return a run that has a leader and some entries, so that each action shows something at once."""
-    session = Session.of_settings(_SETTINGS)
+    session = Session.of_settings(FIRST_CLUSTER)
     for number, time_ms in enumerate(_FIRST_WRITES_MS, 1):
         session.advance_to(ms(time_ms))
-        session.dispatch(with_own_client(_booking(number), session.moment))
+        session.dispatch(with_own_client(_booking(session.moment, number).action, session.moment))
     session.advance_to(ms(_START_MS))
     session.prepared_until = session.cursor
     return session

@@ -55,15 +55,27 @@ def test_a_passenger_who_asks_a_new_leader_keeps_one_seat(person, place):
         person.window.controller.select(PickedClient(-1))
         person.click_tab("inspector")
         person.click_offer("ask-again")
-    menu = QApplication.activePopupWidget()
-    entries = {entry.text(): entry for entry in menu.actions() if entry.isEnabled()}
-    assert [*entries] == ["Bob asks S2 (leader)", "Bob asks S3"]
-    entries["Bob asks S2 (leader)"].trigger()
-    menu.close()
     play(person, "copy S2 -> S3")
     assert person.state.clients[-1].last_result == "seat 1"
     assert shows(person, "but skipped it")
     assert not ring_buttons(person)
+
+
+def test_with_two_leaders_the_user_chooses(person):
+    play(person, "elect S2 with S3")
+    ring_buttons(person)[0].click()
+    menu = QApplication.activePopupWidget()
+    newer, _ = menu.actions()
+    newer.trigger()
+    menu.close()
+    play(person)
+    assert person.state.clients[-1].operation.asked == 2
+
+
+def test_a_follower_can_still_be_asked(person):
+    person.window.controller.select(PickedClient(-1))
+    choices = person.window.controller.offer("ask-server").choices
+    assert [choice.action.target for choice in choices] == [1, 2, 3]
 
 
 def test_with_the_clock_a_waiting_client_keeps_its_button(person):

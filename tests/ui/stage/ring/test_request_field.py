@@ -51,8 +51,16 @@ def test_enter_sends_the_suggestion_to_the_leader(person: Person) -> None:
     field = open_field(person)
     suggestion = field.line.text()
     enter(field)
-    assert last_action(person) == Request(suggestion, person.leader().id)
+    assert last_action(person) == Request(suggestion, person.leader().id, waits=True)
     assert not field.isVisible()
+
+
+@pytest.mark.slow
+def test_the_client_retries_if_the_user_chooses_so(person: Person) -> None:
+    field = open_field(person)
+    field.retries.click()
+    enter(field)
+    assert person.state.clients[-1].retries
 
 
 @pytest.mark.slow

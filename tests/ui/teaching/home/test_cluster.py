@@ -7,6 +7,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.explain.waiting_clients import waiting_note
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import State
@@ -124,13 +125,22 @@ def test_the_cluster_rests_until_a_minimized_window_is_restored(
     assert person.window.home.is_playing
 
 
-def test_a_booking_after_a_crash_soon_tries_the_next_server(
+def test_a_booking_after_a_crash_waits_and_the_sentence_says_why(
     person: Person, cluster: HomeCluster
 ) -> None:
     cluster.crash.click()
     cluster.write.click()
-    (waiting,) = (client for client in watch(person, 6).clients.values() if client.operation)
-    assert waiting.operation.turn == 2
+    (waiting,) = (client for client in watch(person, 15).clients.values() if client.operation)
+    note = waiting_note(cluster.controller.session.moment)
+    assert waiting.operation.waits
+    assert note
+    assert cluster.sentence.text().endswith(note)
+
+
+def test_each_first_booking_is_sent_once(cluster: HomeCluster) -> None:
+    branch = cluster.controller.session.branch
+    flights = (flight for record in branch.records(0, len(branch)) for flight in record.flights)
+    assert [flight.source for flight in flights if flight.source < 0] == [-1, -2, -3]
 
 
 def test_without_actions_the_run_begins_again(
