@@ -6,7 +6,7 @@
 from collections.abc import Callable, Collection, Iterable
 
 from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted_copy
-from raftviz.core.explain.entry_words import entries_words, quoted_command
+from raftviz.core.explain.entry_words import distinct_entries_words, entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold, has_secret_bug, may_cite
 from raftviz.core.explain.receipts import is_seat_count, receipt_words, ticket_holder
 from raftviz.core.properties.check_context import log_holds
@@ -27,7 +27,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.extensions.reasons import LEAVE_CLUSTER, REFUSE_PRE_VOTE_LOG
 from raftviz.raft.messages import ClientRequest, ClientResponse, RequestVoteRequest
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, enumerated, joined, needing, paragraph, say
 from raftviz.raft.server import Follower, PreCandidate, Server
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
@@ -404,12 +404,46 @@ class EffectText:
         noun = "voters" if had.uncounted else "servers"
         return say(template + ".", count=len(had.agreed), noun=noun)
 
-    def _committed(self) -> Phrase:
-        """Say what a leader has committed, and which of these entries it has skipped as repeats."""
-        leader, entries = self._record.after, self._effect.entries
+    @property
+    def _skipped_repeats(self) -> list[int]:
+        leader = self._record.after
         assert isinstance(leader, Host)
         skipped = skipped_indexes(self._event_moment, leader) if self._concludes else ()
-        repeats = [entry.index for entry in entries if entry.index in skipped]
+        return [entry.index for entry in self._effect.entries if entry.index in skipped]
+
+    @property
+    def _is_count_doubtful(self) -> bool:
+        commit = self._record.find(why.LEADER_COMMITS)
+        is_reworded = commit and (commit.wording or "exception" in commit.values)
+        return bool(is_reworded) or has_secret_bug(self._event_moment)
+
+    @property
+    def counted_commit(self) -> Phrase:
+        """A leader's commit, beginning with the majority that it has counted. Other quorums have ``whole``."""
+        count = self._decided(Counted.COPIES)
+        if not (count and count.needs_majority and count.agreed[1:]) or self._is_count_doubtful:
+            return self.whole
+        *earlier, last = self._effect.entries
+        template = "{me} counted a <majority> ({old})"
+        if count.members.outgoing:
+            template += " of the old members and a majority ({new}) of the new ones"
+        template += " for {last}, and committed it."
+        if earlier:
+            template += " It <committed> {earlier} with it."
+        if repeats := self._skipped_repeats:
+            template += " It skipped {repeats} as " + ("repeats." if repeats[1:] else "a repeat.")
+        return self._say(
+            template,
+            old=self._names(count.groups[0].agreed),
+            new=self._names(count.groups[-1].agreed),
+            last=distinct_entries_words([last], last.term),
+            earlier=distinct_entries_words(earlier, last.term),
+            repeats=enumerated(f"#{index}" for index in repeats),
+        )
+
+    def _committed(self) -> Phrase:
+        """Say what a leader has committed, and which of these entries it has skipped as repeats."""
+        entries, repeats = self._effect.entries, self._skipped_repeats
         if not repeats:
             return self._say("{me} <committed> {entries}.")
         template = "{me} <committed> {entries}, but recognized "
@@ -434,9 +468,7 @@ class EffectText:
             )
         if is_unusual(self._record, self._event_moment) or len(count.agreed) < 2:
             return NOTHING_SAID
-        commit = self._record.find(why.LEADER_COMMITS)
-        is_doubtful = commit and (commit.wording or "exception" in commit.values)
-        if is_doubtful or has_secret_bug(self._event_moment):
+        if self._is_count_doubtful:
             template = "It counted {last} as stored on {servers}."
             return self._say(template, last=entries_words(last), servers=self._names(count.agreed))
         quorum = say("a <majority> ({servers}) stores", servers=self._names(count.agreed))

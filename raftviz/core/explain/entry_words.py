@@ -25,6 +25,28 @@ def entries_words(entries: Sequence[Entry]) -> Phrase:
     )
 
 
+def distinct_entries_words(entries: Sequence[Entry], term: int) -> Phrase:
+    """Like ``entries_words``, but give the indexes of many entries, and of no-ops from before this term."""
+    if len(entries) > MOST_NAMED:
+        first, last = entries[0].index, entries[-1].index
+        return about_entries(f"entries {first}–{last}", first, last)
+    if all(entry.command for entry in entries):
+        return entries_words(entries)
+    return enumerated(
+        Phrase(
+            (_distinct_words(entry, term),), mention=Mention("entry", (entry.index,), entry.term)
+        )
+        for entry in entries
+    )
+
+
+def _distinct_words(entry: Entry, term: int) -> str:
+    if entry.configuration:
+        return f"the change of members (#{entry.index})"
+    is_old_no_op = entry.command is None and entry.term != term
+    return f"the no-op #{entry.index}" if is_old_no_op else _entry_words(entry)
+
+
 def _entry_words(entry: Entry) -> str:
     if entry.command is UNKNOWN_COMMAND or entry.configuration:
         return f"entry {entry.index}"

@@ -61,7 +61,7 @@ from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
 
-_MINOR = {
+MINOR_REASONS = {
     why.COUNT_COPY,
     why.NOTHING_NEW,
     why.ALREADY_DURABLE,
@@ -116,12 +116,12 @@ def own_reasons(record: Record) -> list[Explanation]:
 
 def is_minor(record: Record) -> bool:
     """Return whether an event has no reason, or only reasons such as “learned nothing new”."""
-    return all(explanation.reason in _MINOR for explanation in record.because)
+    return all(explanation.reason in MINOR_REASONS for explanation in record.because)
 
 
 def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
     return (
-        tuple([explanation for explanation in because if explanation.reason not in _MINOR])
+        tuple([explanation for explanation in because if explanation.reason not in MINOR_REASONS])
         or because
     )
 

@@ -4,8 +4,8 @@ If a user pauses or steps, the sentence tells whatever happens at this instant. 
 stops on a *resting point*: the most important sentence that is still true. The stage then outlines what
 this sentence names. A point never decides what the stage draws.
 
-If the user pauses outside lessons and slides, the sentence tells the ``newest_news``. *History* and the
-outlines take their event from the same ``StagePoint``.
+If the user pauses outside lessons and slides, the sentence tells the wave of the ``newest_news``. *History* and
+the outlines take their event from the same ``StagePoint``.
 
 If your code pauses the playback, for example after a finished task, call ``come_to_rest``. The window then
 describes an event such as a won election instead of the last heartbeat.
@@ -33,12 +33,15 @@ from raftviz.core.explain.subject import (
     harm_subject,
     subject_of,
 )
+from raftviz.core.explain.waves.statements import joined_statements
+from raftviz.core.explain.waves.wave_text import wave_statements
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.session.moves import rests
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
+from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import Lost, Wrote
 from raftviz.core.sim.history import Moment
@@ -83,6 +86,37 @@ def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoin
     return StagePoint(told, subject if told.phrase else subject.unmarked(), explained)
 
 
+def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
+    """Return the sentence about all that a wave has done. It outlines the servers of its events."""
+    end = wave.end
+    is_violating = any(violation.event == end.count - 1 for violation in violations)
+    explained = end if is_violating else wave.main_moment
+    point = event_point(explained, violations)
+    if blamed_event(explained) is not None:
+        return attrs.evolve(point, subject=only_named(point))
+    told = Headline(joined_statements(wave_statements(wave), end.naming), point.headline.section)
+    told = shown_headline(told, explained)
+    if point.headline.violation:  # The harm comes first, because a narrow caption omits the end.
+        phrase = paragraph(point.phrase, told.phrase).of_kind(point.phrase.kind)
+        return StagePoint(attrs.evolve(point.headline, phrase=phrase), only_named(point), explained)
+    if point.headline.argument:
+        told = attrs.evolve(point.headline, phrase=paragraph(told.phrase, point.phrase))
+        return attrs.evolve(point, headline=told)
+    records = (end.branch[number] for number in wave.numbers)
+    parts = {record.part for record in records if not isinstance(record.event, Lost)}
+    actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
+    indexes = told.phrase.entries
+    logs = (shown_log(end.state.hosts[actor]) for actor in actors if actor > 0 and indexes)
+    entries = (
+        entry for log in logs for entry in log.slice_with_compacted(min(indexes), max(indexes))
+    )
+    named = tuple(dict.fromkeys(entry for entry in entries if entry.index in indexes))
+    subject = SentenceSubject(
+        explained.count - 1, (*actors,), named, named_indexes=frozenset(indexes)
+    )
+    return StagePoint(told, subject, explained)
+
+
 def argument_point(argument: Argument, moment: Moment) -> StagePoint:
     """Return the point of an argument that the user has asked for."""
     told = Headline(argument.phrase, argument.section, argument=argument)
@@ -96,6 +130,8 @@ def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") ->
     if caption:
         point = _caption_point(caption, cursor.moment, explained, cursor.violations)
         point = attrs.evolve(point, subject=_with_named(point, cursor.moment))
+    elif wave := cursor.wave_of(explained):
+        point = wave_point(wave, cursor.violations)
     else:
         point = event_point(explained, cursor.violations)
         if cursor.tells_news:

@@ -67,6 +67,11 @@ class Detour(Session):
         while not self.at_end and awaits_deadline(self.moment):
             self.step_whole()
 
+    @property
+    def tells_waves(self) -> bool:
+        """Whether a step shows a whole wave, as in free play."""
+        return not (self.is_on_whiteboard or self.spoilers.secrecy.hides_explanations)
+
     def is_news(self, moment: Moment) -> bool:
         """Also stop at each retry and at its response, even if the cluster can do without them."""
         return super().is_news(moment) or shows_retry(moment)

@@ -1,6 +1,6 @@
 """Let Raft go on by one step without the user, and find out when nothing more would happen.
 
-With the clock, a step ends at the next news. On the whiteboard, it is the move that the network or a server's
+With the clock, a step is one wave. On the whiteboard, it is the move that the network or a server's
 timer would cause.
 """
 

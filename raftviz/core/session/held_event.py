@@ -5,6 +5,7 @@ from collections.abc import Callable
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.session import Session
+from raftviz.core.session.waves import continues_wave
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
@@ -79,6 +80,10 @@ class HeldEvent:
             or now_s - self._since_s >= HOLD_S
             or not self._count
             or (told is not None and self._is_outdated(told, moment))
+            or (
+                session.tells_waves
+                and continues_wave(self._count - 1, moment_after(moment, best.number + 1))
+            )
         ):
             self._tell(best.number + 1, best.weight, now_s)
             self._waiting = [] if last is best else [last]

@@ -27,6 +27,7 @@ from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.undo import Cursor
+from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.units import NEVER
@@ -153,10 +154,23 @@ class HistoryCursor:
         return not (has_author or secrecy.hides_explanations or self.is_on_whiteboard)
 
     @property
+    def tells_waves(self) -> bool:
+        """Whether a step shows a whole wave."""
+        return self.tells_news
+
+    def wave_of(self, moment: Moment) -> Wave | None:
+        """Return the wave of the last event before a moment, as far as it is displayed, or None."""
+        if not self.tells_waves or moment.network.is_whiteboard:
+            return None
+        return wave_at(moment, {violation.event for violation in self.violations}, self.count)
+
+    @property
     def told_moment(self) -> Moment:
         """The moment after the event that the sentence below the stage tells while playback is paused."""
         if self.is_on_event:
             tells_cause = self.has_passed_events and not self.is_violation(self.count - 1)
+            if tells_cause and (wave := self.wave_of(self.moment)):
+                return wave.main_moment
             return told_news(self.moment) if tells_cause else self.moment
         if self.tells_news:
             return newest_news(self.moment, self.milestones)
@@ -238,13 +252,14 @@ class HistoryCursor:
         self.advance_to(max(self._time_us, self.branch.time_at(len(self.branch)) + REST_US))
 
     def is_news(self, moment: Moment) -> bool:
-        """Return whether the last event before a moment deserves a step."""
-        return is_news(moment)
+        """Return whether the last event before a moment is news."""
+        return is_wave_news(moment) if self.tells_waves else is_news(moment)
 
     @property
     def is_at_step(self) -> bool:
-        """Whether the last event is news, or has violated a property."""
-        return self.is_news(self.moment) or self.is_violation(self.count - 1)
+        """Whether a step stops after the last event."""
+        stops = ends_wave if self.tells_waves else self.is_news
+        return self.is_violation(self.count - 1) or stops(self.moment)
 
     @property
     def is_quiet(self) -> bool:
@@ -276,7 +291,7 @@ class HistoryCursor:
         self.has_passed_events = True
 
     def step_whole(self, *, back: bool = False) -> None:
-        """Move by one whole move on the whiteboard, and from news to news with the clock."""
+        """Move by one whole move on the whiteboard, and by one wave or news with the clock."""
         step_over_move(partial(self.step_message, back=back), lambda: [self.moment])
         if not self.count and back:
             self.go_to_start()

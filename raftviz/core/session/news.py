@@ -1,8 +1,8 @@
-"""Decide which events are *news*. *Step forward* and *Step back* stop after these events.
+"""Decide which events are *news*.
 
 News changes more than a timer, or sends a message that will do so. So a user sees each such message in
-flight, and can drop it. The result does not depend on later times. Therefore, steps in both directions stop
-at the same positions, and ``is_news`` can list the steps of a played run.
+flight, and can drop it. Where users explore freely, ``waves`` groups the news into steps. In lessons and
+stored stories, an author can refer to any of them, so each has a step: ``is_news`` lists these.
 """
 
 from collections.abc import Iterator
@@ -42,7 +42,7 @@ _SEARCHED_EVENTS = 100
 
 
 def is_news(moment: Moment) -> bool:
-    """Return whether a step stops after the last event before a moment."""
+    """Return whether a step of a lesson, a story or the whiteboard stops after the last event."""
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard:
         return is_step(moment)
@@ -56,7 +56,7 @@ def is_news(moment: Moment) -> bool:
 def told_news(moment: Moment) -> Moment:
     """Return the moment after the event that the sentence of a step tells: its most important news."""
     last, branch = moment.last, moment.branch
-    if last is None or moment.network.is_whiteboard or not _ends_short_write(last, moment):
+    if last is None or moment.network.is_whiteboard or not ends_short_write(last, moment):
         return before_write(moment)
 
     def rank(number: int) -> tuple[int, bool, int]:
@@ -89,7 +89,7 @@ def newest_news(
     for number in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
         if number not in checked:
             after = moment_after(moment, number + 1)
-            checked[number] = not _ends_short_write(branch[number], after) and _has_news(after)
+            checked[number] = not ends_short_write(branch[number], after) and has_news(after)
         if checked[number]:
             return moment_after(moment, number + 1)
     return moment_after(moment, known)
@@ -106,9 +106,15 @@ def age_us(told: Moment, shown: Moment) -> int:
     if not shown.history.times.is_exact:
         return 0
     is_on_event = told.count < shown.count and shown.time_us == shown.branch.time_at(shown.count)
-    if is_on_event and told.count == told_news(shown).count:
-        return 0  # One step shows an event together with its disk write.
+    if is_on_event and (_saves_since(told, shown) or told.count == told_news(shown).count):
+        return 0  # One step shows events together with their disk writes.
     return max(0, shown.time_us - shown.branch.time_at(told.count))
+
+
+def _saves_since(told: Moment, shown: Moment) -> bool:
+    """Return whether the last event ends a short write that was running at the moment ``told``."""
+    last = shown.branch[shown.count - 1]
+    return last.cause < told.count and ends_short_write(last, shown)
 
 
 def _news_of_step(moment: Moment) -> list[int]:
@@ -119,7 +125,7 @@ def _news_of_step(moment: Moment) -> list[int]:
     """
     branch, count = moment.branch, moment.count
     last = branch[count - 1]
-    first = last.cause if _ends_short_write(last, moment) else count - 1
+    first = last.cause if ends_short_write(last, moment) else count - 1
     # The step of an action has already shown all earlier events.
     first = max(branch.act_numbers(first, count), default=first)
     hosts = moment.history.hosts_at(branch, count).values()
@@ -131,10 +137,12 @@ def _news_of_step(moment: Moment) -> list[int]:
     )
     unsaved = (write.cause for write in writes if _is_short(write.cause, write.done_us, moment))
     numbers = range(first, min(unsaved, default=count))
-    return [number for number in numbers if _has_news(moment_after(moment, number + 1))]
+    moments = (moment_after(moment, number + 1) for number in numbers)
+    return [at.count - 1 for at in moments if has_news(at) and not _awaits_other_followers(at)]
 
 
-def _ends_short_write(record: Record, moment: Moment) -> bool:
+def ends_short_write(record: Record, moment: Moment) -> bool:
+    """Return whether an event ends a disk write that steps show together with its cause."""
     return record.event == Wrote(record.part) and _is_short(record.cause, record.time_us, moment)
 
 
@@ -145,7 +153,7 @@ def _is_short(cause: int, done_us: int, moment: Moment) -> bool:
     return done_us - moment.branch[cause].time_us < moment.network.quality.latency_us[0]
 
 
-def _has_news(moment: Moment) -> bool:
+def has_news(moment: Moment) -> bool:
     """Return whether the last event is news. An action is not counted, because it has a step of its own."""
     last = moment.branch[moment.count - 1]
     event = last.event
@@ -166,7 +174,7 @@ def _has_effect(last: Record, moment: Moment) -> bool:
             return True
         case Delivered() if isinstance(event.flight.message, (*VOTE_REQUESTS, ClientRequest)):
             return matters(event.flight, moment)
-    return _changes_state(last, moment) and not _awaits_other_followers(last, moment)
+    return _changes_state(last, moment)
 
 
 def _changes_state(record: Record, moment: Moment) -> bool:
@@ -195,11 +203,12 @@ def shown_state(server: Server) -> tuple[object, ...]:
     )
 
 
-def _awaits_other_followers(record: Record, moment: Moment) -> bool:
+def _awaits_other_followers(moment: Moment) -> bool:
     """Return whether the same request is about to bring its news to another follower.
 
     If their responses do not matter, all followers learn the news in one step.
     """
+    record = moment.branch[moment.count - 1]
     flight = record.event.flight if isinstance(record.event, Delivered) else None
     if flight is None or not isinstance(flight.message, AppendEntriesRequest):
         return False
@@ -208,6 +217,8 @@ def _awaits_other_followers(record: Record, moment: Moment) -> bool:
         return False
     sender = moment.history.host_at(moment.branch, flight.source, moment.count)
     if isinstance(before.server.role, Leader) or (sender.is_up and after.disk.writes):
+        return False
+    if any(matters(sent, moment) for sent in record.flights):
         return False
     latest_us = flight.sent_us + moment.network.quality.latency_us[1]
     return any(

@@ -8,9 +8,12 @@ from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.links.reach import OF_CANDIDATE, OF_LEADER
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import AppendEntriesRequest, PreVoteRequest
 
-_REQUESTS = (*OF_CANDIDATE, *OF_LEADER)
+_RETRIED = (*OF_CANDIDATE, *OF_LEADER)
+
+REQUESTS = (*_RETRIED, PreVoteRequest)
+"""The requests that a server sends to several others."""
 
 _SEARCHED_EVENTS = 500
 """A loss is searched among this number of events before its retry."""
@@ -19,7 +22,8 @@ _SEARCHED_EVENTS = 500
 def failed_requests(branch: Branch, count: int) -> Iterator[Flight]:
     """Yield the requests that have failed among ``count`` events, and were not sent again yet."""
     for number, lost in _losses(branch, count):
-        if request := _request_of(lost, branch):
+        request = request_of(lost, branch)
+        if request and isinstance(request.message, _RETRIED):
             sent = (flight for record in branch.records(number, count) for flight in record.flights)
             if not any(flight.cause > number and _repeats(flight, request) for flight in sent):
                 yield request
@@ -27,7 +31,7 @@ def failed_requests(branch: Branch, count: int) -> Iterator[Flight]:
 
 def is_repeated(flight: Flight, branch: Branch) -> bool:
     """Return whether a message is the first retry of a failed request."""
-    return isinstance(flight.message, _REQUESTS) and any(
+    return isinstance(flight.message, _RETRIED) and any(
         _repeats(flight, request) for request in failed_requests(branch, flight.cause)
     )
 
@@ -44,7 +48,7 @@ def shows_retry(moment: Moment) -> bool:
     if last is None:
         return False
     if isinstance(last.event, Delivered):
-        request = _request_of(last.event.flight, branch)
+        request = request_of(last.event.flight, branch)
         if request and request.source == last.part and is_repeated(request, branch):
             return True
     return bool(sent_retries(branch, moment.count - 1))
@@ -66,16 +70,16 @@ def _losses(branch: Branch, count: int) -> Iterator[tuple[int, Flight]]:
                 yield number, record.event.flight
 
 
-def _request_of(flight: Flight, branch: Branch) -> Flight | None:
+def request_of(flight: Flight, branch: Branch) -> Flight | None:
     """Return a server's request itself, or the request to which a message responds."""
-    if isinstance(flight.message, _REQUESTS):
+    if isinstance(flight.message, REQUESTS):
         return flight
     if flight.cause < 0 or flight.target < 0:
         return None
     record = branch[flight.cause]
     if isinstance(record.event, Wrote) and record.cause >= 0:
         record = branch[record.cause]
-    if isinstance(record.event, Delivered) and isinstance(record.event.flight.message, _REQUESTS):
+    if isinstance(record.event, Delivered) and isinstance(record.event.flight.message, REQUESTS):
         return record.event.flight
     return None
 
@@ -83,7 +87,7 @@ def _request_of(flight: Flight, branch: Branch) -> Flight | None:
 def _repeats(flight: Flight, request: Flight) -> bool:
     """Return whether a message asks the same server for the same as an earlier request."""
     new, old = flight.message, request.message
-    if not (isinstance(new, _REQUESTS) and isinstance(old, type(new))):
+    if not (isinstance(new, _RETRIED) and isinstance(old, type(new))):
         return False
     if (flight.source, flight.target, new.term) != (request.source, request.target, old.term):
         return False

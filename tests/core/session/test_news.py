@@ -3,15 +3,15 @@
 import pytest
 
 from raftviz.core.explain.outcomes import event_headline
-from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session import going_on
 from raftviz.core.session.going_on import go_on, standstill
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import is_news, shown_state
-from raftviz.core.session.session import Session
+from raftviz.core.session.news import shown_state
+from raftviz.core.session.waves import ends_wave
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.units import ms
+from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, play
 
 SCRIPTS = [
@@ -21,13 +21,6 @@ SCRIPTS = [
     ("request get x to S1", "reads=index"),
     ("partition S1 S2; request x=1 to S1 wait", ""),
 ]
-
-
-def led(actions="", options="", seed=1):
-    """Return a quiet cluster with the leader S1, just after some actions."""
-    session = Session.of_scenario(parse_scenario(f"raft 1\ncluster 5 seed={seed} {options}\n"))
-    play(session, "timeout S1").advance_to(ms(300 + seed))
-    return play(session, actions)
 
 
 def stops(session):
@@ -85,7 +78,7 @@ def test_the_steps_of_a_played_run_can_be_listed():
     session = led("crash S1")
     counts = [moment.count for moment in stops(session)]
     played = range(counts[0], session.count + 1)
-    assert [count for count in played if is_news(moment_after(session.moment, count))] == counts
+    assert [count for count in played if ends_wave(moment_after(session.moment, count))] == counts
 
 
 @pytest.mark.parametrize("options", ["", "check_quorum=on reads=lease"])

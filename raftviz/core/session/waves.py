@@ -1,0 +1,152 @@
+"""Group news into *waves*. In free play, in what-ifs and on pages, one step shows one wave.
+
+A wave is the requests that one event has sent, or the responses to them. Any other news interrupts it, and
+the rest is a wave of its own. So rivals are told in their true order, and each message is in flight at a stop.
+A win, a commit, a step down, a deletion and a violation end a wave, too.
+
+The grouping depends only on the run. Therefore, steps in both directions stop at the same positions.
+"""
+
+from collections.abc import Collection, Iterable, Iterator
+from itertools import chain, islice
+
+import attrs
+
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.milestones import deleted_entries
+from raftviz.core.session.news import ends_short_write, has_news, is_news, moments_ahead
+from raftviz.core.session.retries import request_of, shows_retry
+from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.raft.reasons import ALREADY_DURABLE
+from raftviz.raft.server import Leader
+
+_MOST_BETWEEN = 40
+"""If more events without news lie between two messages, the second one is too late for the wave."""
+
+
+@attrs.frozen
+class Wave:
+    """The ``numbers`` of the news in a wave, in order. ``end`` is the moment after the last of them."""
+
+    numbers: tuple[int, ...]
+    end: Moment
+
+    @property
+    def main_moment(self) -> Moment:
+        """The moment after the last event that has done more than finish a disk write."""
+        branch = self.end.branch
+        deciding = (number for number in self.numbers if not only_saves(branch[number]))
+        return moment_after(self.end, max(deciding, default=self.numbers[-1]) + 1)
+
+
+def is_wave_news(moment: Moment) -> bool:
+    """Return whether the last event before a moment with a clock belongs to a wave."""
+    last = moment.last
+    if last is None:
+        return False
+    if isinstance(last.event, Acted):
+        return is_news(moment)
+    is_slow_write = isinstance(last.event, Wrote) and not ends_short_write(last, moment)
+    return is_slow_write or has_news(moment) or (moment.staging.is_slide and shows_retry(moment))
+
+
+def ends_wave(moment: Moment) -> bool:
+    """Return whether a step stops after the last event. At the end of a branch, this simulates aside."""
+    if not is_wave_news(moment):
+        return False
+    if moment.history.own_rules:  # They cannot run aside, so each of their events is a wave.
+        return True
+    following = _first_news(chain(_later(moment, len(moment.branch)), _unsimulated(moment)))
+    return following is None or not continues_wave(moment.count - 1, following)
+
+
+def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> Wave | None:
+    """Return the wave of the last event before a moment, or None if this event is no news.
+
+    The wave reaches up to this event, or up to the count ``until``. The ``violating`` events end their waves.
+    """
+    if not is_wave_news(moment):
+        return None
+    numbers, first, end = [moment.count - 1], moment, moment
+    while earlier := _first_news(_earlier(first)):
+        if earlier.count - 1 in violating or not continues_wave(earlier.count - 1, first):
+            break
+        numbers.insert(0, earlier.count - 1)
+        first = earlier
+    while numbers[-1] not in violating and (later := _first_news(_later(end, until))):
+        if not continues_wave(numbers[-1], later):
+            break
+        numbers.append(later.count - 1)
+        end = later
+    return Wave(tuple(numbers), end)
+
+
+def continues_wave(number: int, later: Moment) -> bool:
+    """Return whether the news before a moment joins the wave of the previous news, which has this ``number``."""
+    branch, next_number = later.branch, later.count - 1
+    record, following = branch[number], branch[next_number]
+    if later.history.own_rules or next_number - number > _MOST_BETWEEN:
+        return False
+    if _is_by_user(record) or _source(number, later) != _source(next_number, later):
+        return False
+    if isinstance(following.event, Wrote) and following.cause == number:
+        return True
+    decision = branch[record.cause] if ends_short_write(record, later) else record
+    return not (_is_result(record) or _is_result(decision))
+
+
+def only_saves(record: Record) -> bool:
+    """Return whether an event finishes a disk write, and the server decides nothing because of it."""
+    is_write = isinstance(record.event, Wrote) and not record.event.failed
+    return is_write and all(because.reason is ALREADY_DURABLE for because in record.because)
+
+
+def _source(number: int, moment: Moment) -> tuple[object, ...]:
+    """Return a value that is equal for the events that can share a wave."""
+    record = moment.branch[number]
+    match record.event:
+        case Wrote(failed=False) if record.cause >= 0:
+            # The writes of slow disks are a wave of their own.
+            source = _source(record.cause, moment)
+            return source if ends_short_write(record, moment) else (*source, "saved")
+        case Delivered(flight=flight) | Lost(flight=flight) if flight.cause >= 0:
+            request = request_of(flight, moment.branch)
+            if request and request.source == flight.target:
+                return request.cause, "responses"
+            return flight.cause, "requests" if request is flight else "other messages"
+    return (number,)
+
+
+def _is_by_user(record: Record) -> bool:
+    event = record.event
+    return isinstance(event, Acted) or (isinstance(event, Lost) and event.why == "dropped")
+
+
+def _is_result(record: Record) -> bool:
+    """Return whether a server wins, commits as the leader, steps down or deletes entries."""
+    if not (isinstance(record.before, Host) and isinstance(record.after, Host)):
+        return False
+    old, new = record.before.server, record.after.server
+    leads = isinstance(new.role, Leader)
+    if leads != isinstance(old.role, Leader) or (leads and new.commit_index > old.commit_index):
+        return True
+    return old.log is not new.log and bool(deleted_entries(old, new))
+
+
+def _first_news(moments: Iterable[Moment]) -> Moment | None:
+    return next(filter(is_wave_news, islice(moments, _MOST_BETWEEN)), None)
+
+
+def _earlier(moment: Moment) -> Iterator[Moment]:
+    return (moment_after(moment, count) for count in reversed(range(1, moment.count)))
+
+
+def _later(moment: Moment, until: int) -> Iterator[Moment]:
+    return (moment_after(moment, count) for count in range(moment.count + 1, until + 1))
+
+
+def _unsimulated(moment: Moment) -> Iterator[Moment]:
+    if not moment.history.is_recording:
+        yield from moments_ahead(moment_after(moment, len(moment.branch)))
