@@ -130,6 +130,11 @@ def decision_line(moment: Moment) -> str:
     return "" if decision is None else decision.line
 
 
+def decider_prefix(name: str, sentence: str) -> str:
+    """Return whose check the line below a sentence is, unless the sentence begins with this name."""
+    return "" if sentence.startswith(f"{name} ") else f"{name}: "
+
+
 def deciding_rule(record: Record) -> str:
     """Return the id of the rule in the rule book that decided an event, or ""."""
     reasons = [because.reason for because in record.because if because.reason.id in RESULT_WORDS]

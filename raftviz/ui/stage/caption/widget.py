@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
-from raftviz.core.explain.decision_steps import Decision, decision_at
+from raftviz.core.explain.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.explain.outcomes import explained_count, protection_note, silence
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.explain.waiting_clients import waiting_note
@@ -231,7 +231,7 @@ class Caption(QFrame):
         self._decision = _decision_at(moment) if moment else None
         if moment and self._decision:
             name = moment.naming.name(moment.branch[explained_count(moment) - 1].part)
-            self.steps.prefix = "" if told.sentence.startswith(f"{name} ") else f"{name}: "
+            self.steps.prefix = decider_prefix(name, told.sentence)
         if self._has_caption:
             self._silence = ""
         self._say(told.sentence)
