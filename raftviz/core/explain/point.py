@@ -72,6 +72,8 @@ class StagePoint:
     subject: SentenceSubject
     explained: Moment | None = None
     """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
+    is_wave: bool = False
+    """Whether each of its sentences tells another change, so that none of them should be cut off."""
 
     @property
     def phrase(self) -> Phrase:
@@ -114,7 +116,7 @@ def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
     subject = SentenceSubject(
         explained.count - 1, (*actors,), named, named_indexes=frozenset(indexes)
     )
-    return StagePoint(told, subject, explained)
+    return StagePoint(told, subject, explained, is_wave=True)
 
 
 def argument_point(argument: Argument, moment: Moment) -> StagePoint:

@@ -28,7 +28,7 @@ _MOST_BETWEEN = 40
 
 @attrs.frozen
 class Wave:
-    """The ``numbers`` of the news in a wave, in order. ``end`` is the moment after the last of them."""
+    """The ``numbers`` of the news in a wave, in order. ``end`` is the moment after them, or after a violation."""
 
     numbers: tuple[int, ...]
     end: Moment
@@ -68,19 +68,32 @@ def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> 
     The wave reaches up to this event, or up to the count ``until``. The ``violating`` events end their waves.
     """
     if not is_wave_news(moment):
-        return None
+        return _interrupted_wave(moment, violating) if moment.count - 1 in violating else None
     numbers, first, end = [moment.count - 1], moment, moment
     while earlier := _first_news(_earlier(first)):
-        if earlier.count - 1 in violating or not continues_wave(earlier.count - 1, first):
+        if _is_parted(earlier, first, violating) or not continues_wave(earlier.count - 1, first):
             break
         numbers.insert(0, earlier.count - 1)
         first = earlier
-    while numbers[-1] not in violating and (later := _first_news(_later(end, until))):
-        if not continues_wave(numbers[-1], later):
+    while later := _first_news(_later(end, until)):
+        if _is_parted(end, later, violating) or not continues_wave(numbers[-1], later):
             break
         numbers.append(later.count - 1)
         end = later
     return Wave(tuple(numbers), end)
+
+
+def _interrupted_wave(moment: Moment, violating: Collection[int]) -> Wave | None:
+    """Return the wave that would go on, if the last event had not exceeded the time limit of a property."""
+    earlier = _first_news(_earlier(moment))
+    if earlier is None or _is_parted(earlier, moment, violating) or ends_wave(earlier):
+        return None
+    wave = wave_at(earlier, violating)
+    return wave and Wave(wave.numbers, moment)
+
+
+def _is_parted(earlier: Moment, later: Moment, violating: Collection[int]) -> bool:
+    return any(earlier.count <= number + 1 < later.count for number in violating)
 
 
 def continues_wave(number: int, later: Moment) -> bool:

@@ -46,7 +46,7 @@ def check_steps(seed):
         wave, phrase = session.wave_of(session.told_moment), caption(session)
         statements = wave_statements(wave) if wave else []
         told = {(said.who, *change) for said in statements for change in said.changes.items()}
-        assert told == happened, phrase
+        assert told == happened, (seed, str(phrase))
         for server, field, value in told:
             assert server in phrase.servers, str(phrase)
             if field in ("deleted", "commit", "snapshot"):
@@ -123,5 +123,5 @@ def test_earlier_entries_are_committed_with_the_counted_one():
 
 def test_a_repeated_request_is_called_that():
     session = led("partition S5; request x=1 to S1", "disk=0ms")
-    session.step_whole()
+    [*presses(session, 3)]
     assert any("sent x=1 again" in sentence for sentence in sentences(play(session, "heal")))

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import is_news, shown_state
 from raftviz.core.sim.actions.targets import leader_of
@@ -73,6 +74,15 @@ def test_a_press_finishes_a_wave_that_single_events_have_begun():
 def test_a_step_simulates_nothing_beyond_its_wave():
     session = led("crash S1")
     assert all(session.at_end for _ in presses(session))
+
+
+def test_a_what_if_on_a_slide_has_the_stops_of_free_play():
+    free, slide = led("crash S1"), led("crash S1")
+    slide.spoilers.staged = lambda: Staging(is_slide=True)
+    detour = Detour(slide)
+    for _ in presses(free):
+        detour.go_forward()
+        assert detour.count == free.count
 
 
 def test_a_lesson_stops_at_each_news():

@@ -49,7 +49,7 @@ _OF_RESPONDERS = {
     extensions.NOTE_PRE_REFUSAL: "{other} learned <that> {who} would not <vote> for it",
     why.COUNT_COPY: "{other} learned <that> {who} had saved {entries}",
     why.NOTHING_NEW: "{other} received the response{s} of {who}",
-    why.BACK_OFF: "{other} went back to {index:entry}, <because> {who} had rejected its request",
+    why.BACK_OFF: "After the rejection{s} by {who}, {other} went back to {index:entry}",
 }
 """The same for the reasons of a server that receives responses. ``who`` has sent them."""
 
@@ -101,9 +101,7 @@ def sent_statements(moment: Moment) -> Iterator[WaveStatement]:
             continue
         values: dict[str, object] = {"me": moment.naming.mention(flight.source)}
         if isinstance(request, InstallSnapshotRequest):
-            template = (
-                "{me} sent its snapshot to {who}, <because> it no longer has the needed entries"
-            )
+            template = "{me} sent {who} its snapshot, which has replaced the needed entries"
         elif request.entries:
             template = "{me} sent {entries} to {who}"
             values["entries"] = distinct_entries_words(request.entries, request.term)

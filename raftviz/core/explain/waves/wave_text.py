@@ -69,6 +69,7 @@ _SUMMED_UP_BY = {
     why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION),
     extensions.COUNT_PRE_VOTE: (extensions.COUNT_PRE_VOTE, extensions.START_AFTER_PRE_VOTES),
     why.COUNT_COPY: (why.LEADER_COMMITS,),
+    why.HOLD_COMMIT: (why.LEADER_COMMITS,),
     why.NOTHING_NEW: (why.LEADER_COMMITS,),
 }
 """A count is not told if a later event of the wave has one of these reasons, which tell the sum."""

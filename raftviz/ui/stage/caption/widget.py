@@ -1,6 +1,6 @@
 """The caption below the stage, which explains the last event in one sentence.
 
-Its second line shows the steps of the server's decision, or for a few seconds a hint. The caption also names
+Its second line shows the check that has decided, or for a few seconds a hint. The caption also names
 the section of the Raft paper that describes this behavior.
 """
 
@@ -47,7 +47,7 @@ _SIDE, _TOP, _GAP = 16, 4, 14
 """The space in pixels beside the texts, above and below them, and before “Why?”."""
 
 _SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
-"""The text sizes to try if a sentence does not fit, and “Why?” cannot show it. 1 is the usual size."""
+"""The text sizes to try if a sentence does not fit, and must not be cut off. 1 is the usual size."""
 
 
 class _Sentence(GlossaryLabel):
@@ -221,6 +221,7 @@ class Caption(QFrame):
 
     def show_point(self, point: StagePoint) -> None:
         """Show the sentence of a point. If it tells an event, offer the reasons of this event."""
+        self.point = point
         told, moment = point.headline, point.explained
         self._has_caption = moment is None
         self._has_reason = bool(told.sentence) and not (
@@ -236,7 +237,6 @@ class Caption(QFrame):
             self._silence = ""
         self._say(told.sentence)
         self._told = moment if told.sentence else None
-        self.point = point
         self.point_shown.emit(point)
 
     @property
@@ -305,6 +305,9 @@ class Caption(QFrame):
         self._links.invalidate()
         width = area.width() - _GAP - self._links.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
+        is_wave = self.point is not None and self.point.is_wave
+        if is_wave and self._sentence.height_in(self._event_text, width, area.height()) is None:
+            self._sentence.factors = _SMALLER
         if self._is_on_slide:
             text = unbroken(text)
         if self._is_on_slide or offers_rest:

@@ -67,13 +67,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "step-by", "Step forward", "Time", ("Right", "Ctrl+Right"),
-        "Go to the next event that changes more than a timer. On the whiteboard, go to the end of the next move.",
+        "Show what happens next, such as all votes for one request. On the whiteboard, play the next move.",
         lambda c: c.controller.step_whole(),
         formerly=("Next visible change", "Next event of the chosen kind"),
     ),
     WindowCommand(
         "step-back-by", "Step back", "Time", ("Left", "Ctrl+Left"),
-        "Go back to the previous event that changes more than a timer. On the whiteboard, go back by one move.",
+        "Go back to the previous stop of “Step forward”. On the whiteboard, go back by one move.",
         lambda c: c.controller.step_whole(back=True),
         formerly=("Previous visible change", "Previous event of the chosen kind"),
     ),
