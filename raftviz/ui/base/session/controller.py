@@ -18,7 +18,6 @@ from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.explain.outcomes import violation_headline
 from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.waiting_clients import waiting_reasons
 from raftviz.core.offers.listing import CLUSTER_OFFERS, offers_for
 from raftviz.core.offers.offer import Offer
 from raftviz.core.properties.properties import harmful
@@ -351,8 +350,8 @@ class SessionController(SessionSelector):
         before = self.session.cursor
         self.travel(partial(cursor.step_whole, back=back))
         if not back and self.session.cursor == before and self.session.is_quiet:
-            reasons = waiting_reasons(self.session.moment)
-            self.show_status(f"{reasons or QUIET} To run the clock anyway, click “Play”.")
+            self._explained.note_quiet()
+            self.show_status(f"{QUIET} To run the clock anyway, click “Play”.")
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""

@@ -5,16 +5,25 @@ from collections.abc import Callable
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.explain.majorities.argument import Argument, argument_lasts
+from raftviz.core.explain.outcomes import Headline
 from raftviz.core.explain.point import StagePoint, argument_point, event_point, shown_point
 from raftviz.core.explain.still_true import is_outdated
+from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.waiting_clients import WaitingNoteCache, waiting_reasons
 from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.news import age_us
+from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Viewpoint
+from raftviz.core.sim.units import ms
 from raftviz.raft.sentences import Text
 from raftviz.ui.base.session.player import SessionPlayer
 
 DECISION_CAPTION = "You see only what your server knows."
 """Replaces the usual sentence, which would repeat the message. It ends with the viewpoint."""
+
+_OLD_NEWS_US = ms(300)
+"""At this age, an event gives way to the reason why clients still wait."""
 
 
 class ExplainedEventFollower(QObject):
@@ -37,6 +46,10 @@ class ExplainedEventFollower(QObject):
         self._resting_point: StagePoint | None = None
         self._asked: tuple[Argument, Moment] | None = None
         """The argument that the user has asked for, and when."""
+        self._waiting = ""
+        """Why clients wait, if this replaces the sentence about the event."""
+        self._notes = WaitingNoteCache()
+        self._quiet_at: Cursor | None = None
         self._viewpoint: Viewpoint | None = None
         self._reader = QTimer(self, interval=0)
         """Runs while the milestones up to the displayed time are read, after a long jump."""
@@ -58,7 +71,22 @@ class ExplainedEventFollower(QObject):
             return event_point(session.moment, session.violations)
         point = self._resting_point or shown_point(session, self._held_moment, self.caption)
         self._resting_point = point if self._rest else None
+        if self._waiting and not (self.caption or point.headline.is_violation):
+            return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
         return point
+
+    def note_quiet(self) -> None:
+        """After a step has found no more news, tell why clients wait."""
+        self._quiet_at = self._player.session.cursor
+        self.follow()
+
+    def _why_clients_wait(self) -> str:
+        session = self._player.session
+        if self._quiet_at and self._quiet_at == session.cursor:
+            return waiting_reasons(session.moment)
+        self._quiet_at = None
+        note = self._notes.at(session.moment)
+        return note if note and age_us(self._held_moment, session.moment) > _OLD_NEWS_US else ""
 
     @property
     def tells_argument(self) -> bool:
@@ -111,7 +139,8 @@ class ExplainedEventFollower(QObject):
         if has_other_event:
             self._asked = None
         has_other_sentence = has_other_event or has_other_rest or asked is not self._asked
-        if has_other_sentence or was_reading or is_deciding:
+        waiting, self._waiting = self._waiting, self._why_clients_wait()
+        if has_other_sentence or was_reading or is_deciding or waiting != self._waiting:
             self.changed.emit()
 
     def _read_milestones(self) -> None:

@@ -45,7 +45,8 @@ from raftviz.ui.teaching.home.sheet import text_button
 _FIRST_WRITES_MS = (240, 330, 420)
 """The times of the writes with which the run begins. The cluster has a leader before the first one."""
 
-_START_MS = 510
+_START_MS = 560
+"""A crash or a partition at this time leads to an election without a split vote."""
 
 _LOGS_SHARE = 0.6
 """The part of the stage's width for the logs, which are short here."""
@@ -238,7 +239,7 @@ class HomeCluster(QWidget):
 
     def _with_waiting(self, sentence: str) -> str:
         """Add why passengers still wait. If both texts do not fit, the older news gives way."""
-        if not self._waiting:
+        if self._waiting in ("", sentence):
             return sentence
         both, room = f"{sentence} {self._waiting}", self.sentence.rect()
         needed = self.sentence.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, both)

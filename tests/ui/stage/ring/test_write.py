@@ -48,8 +48,17 @@ def test_the_caption_says_why_the_passenger_waits(cut_off):
 
 
 def test_a_step_without_news_says_why_the_passenger_waits(cut_off):
-    cut_off.window.controller.step_whole()
-    assert "Ann" in cut_off.status
+    run(cut_off, "heal", 0)
+    before = None
+    while before != cut_off.session.cursor:
+        before = cut_off.session.cursor
+        cut_off.window.controller.step_whole()
+    assert cut_off.window.caption.sentence == waiting_note(cut_off.session.moment) != ""
+
+
+def test_old_news_gives_way_to_the_waiting_passenger(cut_off):
+    run(cut_off)
+    assert cut_off.window.caption.sentence == waiting_note(cut_off.session.moment) != ""
 
 
 def test_a_narrow_passenger_names_the_server(cut_off):
