@@ -104,22 +104,33 @@ def _true_lines(row, hosts, moment, ring):
         counts += _leader_counts(host, members, moment, named)
     if not (changes or _log(host).snapshot_index) and host.id not in members.members:
         voters = "knows of no members yet"
-    return [voters] * _are_members_open(hosts, moment), counts
+    return [voters] * _lists_members(host.id, hosts, moment), counts
 
 
-def _are_members_open(hosts, moment):
-    """Return whether a change is under way, or the members and those who want to lead them disagree."""
+def _lists_members(server, hosts, moment):
+    """All cards list the members during a disagreement. During an agreed change, no member repeats them."""
     first = moment.history.settings.cluster.configuration
     newest = max(map(_log, hosts.values()), key=lambda log: (log.last_term, log.last_index))
     index, members = [(0, first), *newest.configurations][-1]
     active = Candidate | PreCandidate | Leader
     lists = {
-        _log(host).configuration or first
+        host.id: _log(host).configuration or first
         for host in hosts.values()
         if host.id in members.members or (host.is_up and isinstance(host.server.role, active))
     }
     is_changing = members.outgoing or members.joining or members.leaving
-    return bool(is_changing or index > moment.committed.last_index or lists != {members})
+    if not (is_changing or index > moment.committed.last_index or {*lists.values()} != {members}):
+        return False
+    informed = [
+        it
+        for it in lists
+        if it in first.members or _log(hosts[it]).configuration or _log(hosts[it]).snapshot_index
+    ]
+    if server not in informed or any(lists[it] != members for it in informed):
+        return True
+    running = [it for it in informed if hosts[it].is_up]
+    leaders = [it for it in running if isinstance(hosts[it].server.role, Leader)]
+    return server == (leaders or running or informed)[0]
 
 
 def _log(host):

@@ -3,6 +3,7 @@
 import re
 
 from raftviz.core.sim.host import CRASHED
+from raftviz.raft.server import Leader
 from raftviz.ui.stage.logs.pieces import BlockLook, FactsLook, MachineLook, NoteLook
 from tests.ui.stage.client_check import active_clients
 
@@ -77,6 +78,10 @@ def _fact_faults(card, host, grid, repeats, moment):
     words, server = " ".join(text for texts in lines for text in texts), host.server
     index = 0 if host.status is CRASHED else server.last_applied
     is_new = index > server.log.snapshot_index and repeats.get(index) in active_clients(moment)
+    if is_new and not (moment.staging.is_lesson or moment.staging.is_slide):
+        client = moment.state.clients[repeats[index]]
+        asked = client.operation.asked if client.operation else client.leader
+        is_new = asked == host.id and isinstance(server.role, Leader)
     skips = re.findall(r"skipped(?: #\d+)?", words)
     has_room = grid.places.lines > 1 and "members:" not in words
     true = {"skipped", f"skipped #{index}"} if is_new else set()

@@ -46,6 +46,11 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     changes: frozenset[MemberChange] = frozenset()
 
     @property
+    def spare_gain(self) -> float:
+        """The width that the column of the next entry can give to the others."""
+        return self.tight - _THINNEST * self.size if self.spare else 0
+
+    @property
     def capacity(self) -> int:
         """The number of columns with commands that fit beside the first fold."""
         return max(1, floor((self.width - self.fold) / self.tight))
@@ -91,7 +96,7 @@ def columns_for(
     most = _width_limit(room, wanted.values(), free)
     columns, x = [], room.left
     for first, end, wide, is_fold in parts:
-        given = wide if is_fold else kept.get(first, min(wide, most))
+        given = wide if is_fold else kept.get(first) or min(wanted[first], most)
         columns.append(Column(first, end, x, floor(given), is_fold))
         x += columns[-1].w
     return tuple(columns)
@@ -113,7 +118,7 @@ def _marked_width(
 def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> float:
     """Return the width to which the widest columns must shrink, so that all fit."""
     for at, wide in enumerate(sorted(widths)):
-        if wide * (len(widths) - at) > free:
+        if wide * (len(widths) - at) > free + 1e-6:
             return max(free / (len(widths) - at), room.size)
         free -= wide
     return room.width
@@ -164,6 +169,32 @@ def shown_indexes(
     return tuple(sorted(chosen))
 
 
+@lru_cache(maxsize=8)
+def wide_indexes(
+    room: ColumnRoom, last: int, required: tuple[int, ...], wanted: tuple[int, ...]
+) -> range | tuple[int, ...]:
+    """Return the ``required`` indexes, then the ``wanted`` and the newest ones that make no tile narrower."""
+    if full_width(room, range(1, last + 1), last) <= room.width:
+        return range(1, last + 1)
+    count = floor((room.width - room.fold + room.spare_gain) / room.tight)
+    if min(filter(None, required + wanted)) > last - count:
+        return range(last - count + 1, last + 1)
+    chosen: set[int] = set()
+    for index in required:
+        fits = _width(room, chosen | {index}, _THINNEST * room.size, last) <= room.width
+        if 0 < index <= last and (fits or not chosen):
+            chosen.add(index)
+    for index in dict.fromkeys((*wanted, *range(last, last - count, -1))):
+        if 0 < index <= last and full_width(room, chosen | {index}, last) <= room.width:
+            chosen.add(index)
+    return tuple(sorted(chosen))
+
+
+def full_width(room: ColumnRoom, shown: Collection[int], last: int) -> float:
+    """Return the width that these columns need for their commands, with the folds between them."""
+    return _width(room, shown, room.tight, last) - room.spare_gain
+
+
 def _neighbors(conflicts: tuple[int, ...], last: int, count: int) -> Iterator[int]:
     yield from (index - 1 for index in conflicts if index > 1)
     yield from range(last, max(0, last - count), -1)
@@ -171,7 +202,7 @@ def _neighbors(conflicts: tuple[int, ...], last: int, count: int) -> Iterator[in
 
 def _width(room: ColumnRoom, shown: Collection[int], column: float, last: int) -> float:
     """Return the width of these columns and of the folds between them."""
-    if (wide := len(shown) * column) > room.width:
-        return wide
+    if (wide := len(shown) * column) > room.width + column:
+        return wide + room.fold
     folds = sum([index < last and index + 1 not in shown for index in shown])
     return wide + folds * FOLD * room.size + (0 if 1 in shown else room.fold)

@@ -112,6 +112,11 @@ class LogsRoom(NamedTuple):
     """What the cards will show, if this is known in advance. They then keep no other room."""
 
     @property
+    def is_open_ended(self) -> bool:
+        """Whether the cards are fitted neither to a text nor to known contents, as in free play."""
+        return not (self.prefers_entries or self.fits_contents or self.needs)
+
+    @property
     def has_menus(self) -> bool:
         """Whether a card has at least the button for its menu."""
         return self.has_buttons and not self.has_bar

@@ -10,13 +10,12 @@ from math import ceil, floor
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.stage.logs.columns import (
-    FOLD,
-    SNAPSHOT,
-    ColumnRoom,
-    columns_for,
-    shown_indexes,
-    wanted_width,
+from raftviz.ui.stage.logs.columns import FOLD, SNAPSHOT, ColumnRoom, columns_for, wanted_width
+from raftviz.ui.stage.logs.folding import (
+    dense_indexes,
+    has_steady_tiles,
+    steady_indexes,
+    with_small_snapshot,
 )
 from raftviz.ui.stage.logs.grid import (
     HEADING_LINE,
@@ -39,9 +38,6 @@ from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 _MOST_COLUMNS = 5_000_000
 """The user can scroll through at least this many of the last indexes. Qt cannot scroll much farther."""
 
-_MOST_NAMED = 12
-"""Of more entries of the subject, only these and the last one ask for a column."""
-
 _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 """The smallest texts grow with the room up to these sizes."""
 
@@ -60,6 +56,9 @@ _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
 
 Then it gives way, unless the run has chosen its kind or shows sessions.
 """
+
+_SHORT_COMMAND, _ONE_SEAT, _DIGIT = 3.3, 5.6, 0.65
+"""In free play: a column of a narrow card, the newest seat, and each digit of its number after the second."""
 
 FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
@@ -105,42 +104,42 @@ def grid_for(
     is_beside = has_notes and bool(lines or (needs and needs.note)) and not places.lines
     machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
     free = max(end - left - machine - notes, tight)
-    if (room.prefers_entries or last <= _LEAST_COLUMNS) and (
-        last - 1
-    ) * tight <= free < last * tight:
+    is_low = table.has_commands and places.high < round(_LOW_TILE * small)
+    is_steady = has_steady_tiles(table, room)
+    if is_steady and room.width < _NARROW_CARD * small and not is_low:
+        tight = round(_SHORT_COMMAND * small)
+    if (room.prefers_entries or last <= _LEAST_COLUMNS) and free // tight == last - 1:
         tight = floor(free / last)
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
-    is_low = table.has_commands and places.high < round(_LOW_TILE * small)
     term = _TERM_BESIDE * small if is_low or table.has_serials else 0
     if last and (needs or (room.fits_contents and not table.has_commands)):
         spare = free - _logs_width(table, last) * small - last * term * is_low
         term += floor(min(max(0, spare / last), _MOST_SPARE * small))
-    unused = last if room.has_narrow_ends and last > max(table.used_index, reach) else 0
+    unused = (
+        last if (room.has_narrow_ends or is_steady) and last > max(table.used_index, reach) else 0
+    )
     changes = table.changes if table.has_commands else frozenset()
     marked = _harm_width(table, places, small)
     across = ColumnRoom(left, free, small, fold, tight, term, unused, marked, changes)
+    if is_steady and extent.has_snapshot:
+        across = with_small_snapshot(table, across, last)
     logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
-    if scroll[0] is None:
-        # Beside a text, which can point at any entry, none folds to make room for receipts.
-        can_fold = table.compared_machines or (table.has_commands and not room.prefers_entries)
-        shown = _unfolded_indexes(table, across, last, asked, whole if can_fold else ())
-    else:
+    if scroll[0] is not None:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
-    span = extent.compacted, last
-    columns = columns_for(across, logs, span, shown, whole)
+    elif is_steady:
+        shown = steady_indexes(table, across, last, asked)
+    else:
+        shown = dense_indexes(table, across, last, asked, whole, room)
+    columns = columns_for(across, logs, (extent.compacted, last), shown, whole)
     size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
-    machine = machine if notes or needs else _widened(machine, table, end - shape.right, small)
+    if not (notes or needs or (is_steady and len(shown) < last)):
+        machine = _widened(machine, table, end - shape.right, small)
     if not has_notes:
         end = min(end, shape.right + machine)
-    line = round(TEXT_LINE * small)
-    start = left + 2
-    if room.width < _NARROW_CARD * small and not places.has_buttons:
-        # In a narrow card, the lines begin below the name.
-        start = MARGIN + round((INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
-    note = Box(start, places.high + min(places.gap - line, line + small // 2), end - start, line)
+    note = _second_line(room, places, small, left, end)
     if not places.lines:
         note = Box(end - machine - notes + inset, 0, max(0, notes - inset), places.high)
     box = Box(end - machine + 2, 0, machine - 2, places.high)
@@ -149,13 +148,14 @@ def grid_for(
     )
 
 
-def _unfolded_indexes(
-    table: LogsTable, room: ColumnRoom, last: int, asked: tuple[int, ...], marked: tuple[int, ...]
-) -> range | tuple[int, ...]:
-    """Return the indexes that have a column until the user scrolls."""
-    important = _important_indexes(table, last)
-    conflicts = table.committed.conflicts + table.extent.conflicts
-    return shown_indexes(room, last, conflicts, important, asked + table.named_indexes, marked)
+def _second_line(room: LogsRoom, places: RowPlaces, size: int, left: float, end: float) -> Box:
+    """Return the place of a note below the tiles."""
+    line = round(TEXT_LINE * size)
+    start = left + 2
+    if room.width < _NARROW_CARD * size and not places.has_buttons:
+        # In a narrow card, the lines begin below the name.
+        start = MARGIN + round((INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * size)
+    return Box(start, places.high + min(places.gap - line, line + size // 2), end - start, line)
 
 
 def _harm_width(table: LogsTable, places: RowPlaces, size: int) -> float:
@@ -227,24 +227,16 @@ def grid_basis(table: LogsTable) -> object:
     )
 
 
-def _important_indexes(table: LogsTable, last: int) -> list[int]:
-    """Return the indexes that need a column besides the named ones and the conflicts, by importance."""
-    subject = [entry.index for entry in table.focus.entries[:_MOST_NAMED]]
-    checked = [table.selected_check.index] if table.selected_check else []
-    return [
-        table.committed.last_index,
-        *table.focus.compared,
-        *checked,
-        *table.harmed_indexes,
-        *subject,
-        last,
-        *table.counted_indexes,
-        table.last_index,
-    ]
-
-
 def _machine_width(table: LogsTable) -> float:
     return _MACHINE if table.machine_title else 0
+
+
+def _shrunk(machine: int, table: LogsTable, free: float, size: int, last: int) -> int:
+    """Return the width of a state machine that shrinks to its newest value before an entry folds."""
+    has_one_value = table.has_chosen_machine and machine < _TWO_SEATS * size
+    if has_one_value or free - machine < last * round(_COMMAND * size):
+        return min(machine, round((_ONE_SEAT + _DIGIT * len(str(last)[2:])) * size))
+    return machine
 
 
 def _widened(machine: int, table: LogsTable, free: float, size: int) -> int:
@@ -290,6 +282,7 @@ def _end_widths(
             needed = 3 * column + ceil(FOLD * size)
         if has_note or free - machine < needed:
             machine = 0
+        machine = _shrunk(machine, table, free, size, last) if room.is_open_ended else machine
     elif room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
         machine = round(_TWO_SEATS * size)
     # Torn tickets need their columns, and the folds before them, more than the seats need room.

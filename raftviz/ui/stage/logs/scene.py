@@ -122,13 +122,23 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
     """Return the visible pieces in the order in which they are painted."""
     scene = logs_scene(table, grid)
     pieces = [piece for part in scene.around for piece in part.arrange(*part.arguments)]
-    pieces += [
-        replace(piece, box=piece.box.moved(0, row.y))
-        for row in scene.rows
-        for part in (row.head, row.body, row.side)
-        for piece in part.arrange(*part.arguments)
-    ]
+    for row in scene.rows:
+        pieces += (
+            *_placed(row.head, row.y),
+            *_placed_log(row.body, row.y),
+            *_placed(row.side, row.y),
+        )
     return signs_last((*pieces, *subject_marks(table, grid)))
+
+
+def _placed(part: ScenePart, y: float) -> list[Piece]:
+    return [replace(piece, box=piece.box.moved(0, y)) for piece in part.arrange(*part.arguments)]
+
+
+@lru_cache(maxsize=16)
+def _placed_log(part: ScenePart, y: float) -> tuple[Piece, ...]:
+    """Return the tiles of a row. An event changes at most one log, so the others are used again."""
+    return tuple(_placed(part, y))
 
 
 def signs_last(pieces: Iterable[Piece]) -> list[Piece]:

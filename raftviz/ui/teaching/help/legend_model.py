@@ -153,7 +153,7 @@ line:waits | What a server waits for | The last line of a card says how many mor
     A leader counts itself once it has saved the entry. The same line tells
     what the server has just decided.
 line:voters | Members | While the members change, the first line below a log lists the voters
-    according to this log. The lists differ until all servers have the entry with the change.
+    according to this log. If all servers agree, only one card has the list.
 mark:match_index | matchIndex | The leader knows that this follower's log matches the leader's log
     up to this entry. Select the leader to see it.
 mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the

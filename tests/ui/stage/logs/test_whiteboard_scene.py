@@ -418,12 +418,9 @@ def after_a_decision(phase=Phase.PENDING):
     return offers_of(session)
 
 
-def test_a_question_after_a_decision_hides_commits_on_all_cards():
-    assert [row.body.known for row in after_a_decision(Phase.ASKED).table.rows] == [None] * 5
-
-
-def test_a_student_who_has_decided_still_sees_the_own_commits():
-    assert [row.body.known for row in after_a_decision().table.rows] == [1, None, None, None, None]
+@pytest.mark.parametrize("phase", [Phase.PENDING, Phase.ASKED])
+def test_a_question_after_a_decision_hides_commits_on_all_cards(phase):
+    assert [row.body.known for row in after_a_decision(phase).table.rows] == [None] * 5
 
 
 def test_the_key_says_only_that_knowledge_is_hidden_below_the_committed_log():

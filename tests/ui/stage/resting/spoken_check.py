@@ -32,8 +32,7 @@ def _hidden(moment) -> set[str]:
     is_asked = secrecy.hides_explanations or (
         secrecy.hides_conclusions and "commit_index" in secrecy.withheld
     )
-    knows_own = secrecy.viewpoint or moment.staging.own_server
-    if "commits" in shown and (knows_own or not is_asked):
+    if "commits" in shown and (secrecy.viewpoint or not is_asked):
         shown.add("commit_index")
     if "indexes" not in secrecy.withheld:  # The selection can show them.
         shown.add("indexes")

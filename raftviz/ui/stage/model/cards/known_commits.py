@@ -8,11 +8,7 @@ from raftviz.ui.stage.model.state import StageState
 
 def known_commit(state: StageState, host: Host) -> int | None:
     """Return the commit index of a server, or None if it is hidden or not recorded."""
-    secrecy = state.moment.secrecy
-    # Until the next question is asked, students see the result of their own decision.
-    is_own = host.id == state.moment.staging.own_server and not secrecy.hides_explanations
-    is_shown = secrecy.shows_known_commits or (is_own and secrecy.shows_commits)
-    if not is_shown or "commit_index" in host.unknown:
+    if not state.moment.secrecy.shows_known_commits or "commit_index" in host.unknown:
         return None
     if host.status is CRASHED:
         # A crash erases the commit index, but a snapshot contains only committed entries (§7).

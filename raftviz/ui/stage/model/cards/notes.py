@@ -5,7 +5,7 @@ from functools import lru_cache
 
 import msgspec
 
-from raftviz.core.explain.relevance import are_members_settled
+from raftviz.core.explain.relevance import agreeing_servers, are_members_settled
 from raftviz.core.explain.subject import mistake_values
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, shown_log
@@ -14,8 +14,14 @@ from raftviz.core.sim.members import has_lease
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.storage import storage_facts
-from raftviz.ui.stage.model.cards.waits import NotePart, saving_words, vote_count, waits_of
-from raftviz.ui.stage.model.detail_words import member_wordings
+from raftviz.ui.stage.model.cards.waits import (
+    NotePart,
+    ResendPart,
+    saving_words,
+    vote_count,
+    waits_of,
+)
+from raftviz.ui.stage.model.detail_words import has_unrecorded_members, member_wordings
 from raftviz.ui.stage.model.state import StageState
 
 DAMAGED_DISK = "disk: damaged"
@@ -98,6 +104,8 @@ def wordings(lines: Lines) -> Iterator[Lines]:
         if parts:
             yield tuple(map(str, parts))
     while len(parts) > 1:
+        if isinstance(first := parts[0], NotePart) and isinstance(parts[-1], ResendPart):
+            yield from ((text, *map(str, parts[1:])) for text in first.shorter)
         plain = [at for at, part in enumerate(parts) if at and not isinstance(part, NotePart)]
         del parts[plain[-1] if plain else -1]
         yield tuple(map(str, parts))
@@ -156,23 +164,29 @@ def _have_members_changed(members: Iterable[Host]) -> bool:
 
 
 @lru_cache(maxsize=1)
-def shows_members(state: StageState) -> bool:
-    """Return whether each card lists the members. After a change, any question about a majority needs them."""
+def cards_with_members(state: StageState) -> frozenset[int]:
+    """Return the servers whose cards list the members. A list on which all agree stands once, at the leader.
+
+    After a change, any question about a majority needs all lists.
+    """
     hosts, secrecy = state.cluster.hosts, state.moment.secrecy
     if not _have_members_changed(hosts.values()):
-        return False
+        return frozenset()
+    if secrecy.hides_conclusions or state.harm.servers or state.kept.has(("members",)):
+        return frozenset(hosts)
     first = state.setting.around.cluster.configuration
-    is_needed = secrecy.hides_conclusions or bool(state.harm.servers)
-    if is_needed or not are_members_settled(state.moment, hosts, first):
-        return True
-    return state.kept.has(("members",))
+    if are_members_settled(state.moment, hosts, first):
+        return frozenset()
+    agreeing = [host for host in agreeing_servers(hosts, first) if not has_unrecorded_members(host)]
+    agreeing.sort(key=lambda host: (not host.is_up, type(host.server.role) is not Leader))
+    return frozenset(hosts) - {host.id for host in agreeing[1:]}
 
 
 def _facts(state: StageState, host: Host) -> Iterator[str]:
     server, around = host.server, state.setting.around
     if host.disk.bad_bits:
         yield DAMAGED_DISK
-    if shows_members(state):
+    if host.id in cards_with_members(state):
         members, *shorter = member_wordings(state.moment, host, around.cluster)
         yield NotePart(members, *shorter) if shorter else members
     shows_old_vote = around.details >= _DISK_DETAILS and "memory" not in around.details

@@ -163,10 +163,16 @@ def machine_facts(state: StageState, host: Host, skipped: tuple[int, ...]) -> tu
 
 
 def _is_new_repeat(state: StageState, server: Server, index: int) -> bool:
-    """Return whether a skipped entry is the last one that a server has applied, and its client is drawn."""
+    """Return whether a skipped entry is the last one that a server has applied, and its client is drawn.
+
+    In free play, this holds only for the leader that answers the client.
+    """
     entries = server.log.slice(index, index) if index == server.last_applied else ()
     senders = [entry.command.client for entry in entries if entry.command]
-    return any(client.id in senders and not client.is_idle for client in state.clients)
+    contacts = [it.contact for it in state.clients if it.id in senders and not it.is_idle]
+    if state.moment.staging.is_lesson or state.moment.staging.is_slide:
+        return bool(contacts)
+    return server.id in contacts and type(server.role) is Leader
 
 
 def snapshot_values(state: StageState, host: Host) -> str:

@@ -49,9 +49,9 @@ from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
 from raftviz.ui.stage.model.cards.notes import (
     Lines,
     RowNote,
+    cards_with_members,
     facts_of,
     note_of,
-    shows_members,
     uses_facts,
 )
 from raftviz.ui.stage.model.cards.state_machines import (
@@ -66,7 +66,7 @@ from raftviz.ui.stage.model.cards.state_machines import (
     shows_sessions,
     snapshot_values,
 )
-from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving
+from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving, skipped_followers
 from raftviz.ui.stage.model.state import StageState
 
 _MOST_TICKETS = 30
@@ -121,6 +121,8 @@ class Extent(msgspec.Struct, frozen=True, gc=False):
     conflicts: tuple[int, ...] = ()
     compacted: int = 0
     has_snapshot: bool = False
+    ends: tuple[int, ...] = ()
+    """The indexes of the servers' last tiles, the highest first."""
 
 
 @attrs.frozen
@@ -230,23 +232,26 @@ class RowBuilder:
     ) -> Iterator[LogRow]:
         """Yield the rows. All that a row depends on besides its host must be in ``shared`` or ``basis``."""
         moment, hosts = state.moment, state.cluster.hosts
-        has_members = shows_members(state)
+        with_members = cards_with_members(state)
         has_machine_facts = has_values or shows_sessions(state)
         secrets = moment.secrecy, moment.staging, moment.hides_bug, moment.history.is_bug_hunt
-        shared = moment.branch, moment.naming, secrets, state.setting, has_values, has_members
+        shared = moment.branch, moment.naming, secrets, state.setting, has_values, with_members
         # The note of a recording can also depend on the last event.
         if shared != self._shared or moment.history.is_recording:
             self._shared, self._last = shared, {}
-        clients = [client.id for client in state.clients if not client.is_idle]
+        clients = [(client.id, client.contact) for client in state.clients if not client.is_idle]
         committed = moment.committed
         for (server, host), shown in zip(hosts.items(), state.servers, strict=True):
             lines, indexes = news.get(server, ()), pointers.get(server, ())
             incoming, last = incoming_snapshot(state, host), self._last.get(server)
             tally = state.named_tallies.get(server)
             is_ahead = host.server.last_applied > committed.last_index
-            uses_commits = is_ahead or type(host.server.role) is Leader
-            commits = uses_commits and [known for _, known in committed.logs]
-            lagging = lagging_learners(state, host.server)
+            leads = type(host.server.role) is Leader
+            commits = (is_ahead or leads) and [known for _, known in committed.logs]
+            lagging = leads and (
+                lagging_learners(state, host.server),
+                skipped_followers(state, host.server),
+            )
             basis = shown, lines, indexes, incoming, commits, clients, tally, lagging
             if last is None or last[0] is not host or last[1] != basis:
                 skipped = shown_skips(state, host)
@@ -447,7 +452,15 @@ def extent_of(logs: Sequence[Log]) -> Extent:
     last = different[0].last_index
     if len({*snapshots}) > 1:  # Commands that another server has compacted still need their width.
         different.append(max(logs, key=lambda log: log.last_index - log.snapshot_index))
-    return Extent(tuple(different), last, tuple(sorted(conflicts)), min(snapshots), any(snapshots))
+    ends = {log.last_index for log in logs if log.last_index > log.snapshot_index}
+    return Extent(
+        tuple(different),
+        last,
+        tuple(sorted(conflicts)),
+        min(snapshots),
+        any(snapshots),
+        tuple(sorted(ends, reverse=True)),
+    )
 
 
 def durable_index(host: Host) -> int:

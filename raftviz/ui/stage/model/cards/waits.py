@@ -11,6 +11,7 @@ from raftviz.core.sim.moment_counts import counts_at, has_own_rule, hides_rules,
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.extensions.leader_tasks import PendingRead
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, PreCandidate, Server
 from raftviz.system.plurals import counted
@@ -22,6 +23,7 @@ from raftviz.ui.stage.model.tallies import label_of
 READ_WAITS = "a read waits"
 AWAITS_READ_INDEX = "waits for a read index"
 AWAITS_APPLY = "waits to apply #{}"
+AWAITS_RESEND = "waits to resend to {}"
 
 
 class NotePart(str):
@@ -43,6 +45,12 @@ class CountPart(NotePart):
     __slots__ = ()
 
 
+class ResendPart(NotePart):
+    """Why a leader skips a follower. Nothing else shows this, so a count before it becomes shorter first."""
+
+    __slots__ = ()
+
+
 def waits_of(state: StageState, host: Host) -> Iterator[str]:
     """Yield what a server waits for besides votes and its disk, the most important first."""
     if not host.is_up:
@@ -59,6 +67,8 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
         commit_words = [*_commit_words(state, server, copies)] if copies else []
         # Beside a count, a lagging server would seem to be needed for the commit.
         yield from commit_words or _follower_words(state, server)
+        if skipped := skipped_followers(state, server):
+            yield ResendPart(AWAITS_RESEND.format(_names(state, skipped)))
     if concludes and host.applies and not waiting_read(server):
         yield AWAITS_APPLY.format(server.last_applied + 1)
 
@@ -213,6 +223,39 @@ def lagging_learners(state: StageState, leader: Server) -> list[int]:
         if server in hosts and role.match_index.get(server, 0) < change.until
         if shown_log(hosts[server]).last_common_index(leader.log) < change.until
     ]
+
+
+def skipped_followers(state: StageState, leader: Server) -> list[int]:
+    """Return the followers that get no newer entries, because a request or its response was lost.
+
+    On the whiteboard, the user sends the entries. In lessons and on slides, the author explains.
+    """
+    if state.is_whiteboard or state.setting.is_quiet or state.has_brief_notes:
+        return []
+    role = leader.as_leader
+    return [
+        follower
+        for follower, window in role.flow.items()
+        if window.in_flight and window.in_flight[-1] < role.batched
+        if not _is_delay_visible(state, leader.id, follower, window.in_flight[0])
+    ]
+
+
+def _is_delay_visible(state: StageState, leader: int, follower: int, index: int) -> bool:
+    """Return whether a fault, a disk or a message shows why a follower has not confirmed an index."""
+    host, setting = state.cluster.hosts.get(follower), state.setting
+    if host is None or not host.is_up or host.disk.writes:
+        return True
+    links = (leader, follower), (follower, leader)
+    for flight in state.cluster.flights.values():
+        if (flight.source, flight.target) in links:
+            match flight.message:
+                case AppendEntriesRequest(entries=entries) if entries:
+                    return True
+                case AppendEntriesResponse() as it if not it.success or it.match_index >= index:
+                    return True
+    is_apart = any((leader in group) != (follower in group) for group in setting.groups)
+    return is_apart or any(link in setting.network.cuts for link in links)
 
 
 def _follower_words(state: StageState, leader: Server) -> Iterator[str]:
