@@ -105,7 +105,7 @@ def wordings(lines: Lines) -> Iterator[Lines]:
             yield tuple(map(str, parts))
     while len(parts) > 1:
         if isinstance(first := parts[0], NotePart) and isinstance(parts[-1], ResendPart):
-            yield from ((text, *map(str, parts[1:])) for text in first.shorter)
+            yield from ((text, *map(str, parts[1:])) for text in first.shorter[-1:])
         plain = [at for at, part in enumerate(parts) if at and not isinstance(part, NotePart)]
         del parts[plain[-1] if plain else -1]
         yield tuple(map(str, parts))
