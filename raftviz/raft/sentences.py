@@ -85,8 +85,14 @@ class Phrase(msgspec.Struct, frozen=True, gc=False):
                 yield from part.walk()
 
     def _named(self, kind: str) -> set[int]:
-        mentions = (phrase.mention for phrase in self.walk() if phrase.mention)
-        return {number for found in mentions if found.kind == kind for number in found.numbers}
+        named: set[int] = set()
+        parts: list[Text] = [self]
+        for part in parts:  # A growing list is faster than the nested generators of ``walk``.
+            if isinstance(part, Phrase):
+                parts += part.parts
+                if part.mention and part.mention.kind == kind:
+                    named.update(part.mention.numbers)
+        return named
 
     @property
     def servers(self) -> set[int]:

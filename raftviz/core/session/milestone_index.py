@@ -6,8 +6,6 @@ from functools import partial
 from itertools import islice
 from operator import attrgetter
 
-import attrs
-
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, milestone_at
@@ -268,4 +266,5 @@ def moment_after(moment: Moment, count: int) -> Moment:
     """Return the moment after the first ``count`` events of the same branch."""
     if count == moment.count:
         return moment
-    return attrs.evolve(moment, count=count, time_us=moment.branch.time_at(count))
+    time_us = moment.branch.time_at(count)
+    return Moment(moment.history, moment.branch, count, time_us, moment.secrecy, moment.staging)
