@@ -173,7 +173,8 @@ def _has_effect(last: Record, moment: Moment) -> bool:
         case Wrote() if event.failed or moment.secrecy.shows("disks"):
             return True
         case Delivered() if isinstance(event.flight.message, (*VOTE_REQUESTS, ClientRequest)):
-            return matters(event.flight, moment)
+            # A request can arrive although its link was cut behind it.
+            return matters(event.flight, moment) or _changes_state(last, moment)
     return _changes_state(last, moment)
 
 

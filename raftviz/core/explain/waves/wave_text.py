@@ -113,8 +113,16 @@ def _in_order_of_events(wave: Wave) -> Iterator[WaveStatement]:
             yield from _saved(record, before, after)
         elif not _is_summed_up(number, wave):
             yield from _of_server(moment, wave.end, milestone)
-        if milestone and milestone.kind is MilestoneKind.TIE and _is_known(record):
-            yield finished_statement(record.part, milestone_words(milestone, moment).sentence)
+        if milestone and _is_known(record) and (conclusion := _conclusion(milestone, moment)):
+            yield finished_statement(record.part, conclusion)
+
+
+def _conclusion(milestone: Milestone, moment: Moment) -> Phrase:
+    """Say that the vote is split, or whether deleted entries were committed."""
+    if milestone.kind is MilestoneKind.TIE:
+        return milestone_words(milestone, moment).sentence
+    is_deletion = milestone.kind is MilestoneKind.OVERWRITE
+    return milestone_words(milestone, moment).reason if is_deletion else NOTHING_SAID
 
 
 def _is_known(record: Record) -> bool:
