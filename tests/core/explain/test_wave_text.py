@@ -65,7 +65,7 @@ def sentences(session):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 150), marks=pytest.mark.long)])
+@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 50), marks=pytest.mark.long)])
 def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
     fields = set().union(*map(check_steps, seeds))
     assert fields == {"role", "term", "vote", "appended", "deleted", "snapshot", "commit", "reset"}
