@@ -173,7 +173,7 @@
 
   class Pane {
     constructor(pane) {
-      Object.assign(this, pane, { count: 0, told: 0, settled: 0, scroll: null });
+      Object.assign(this, pane, { count: 0, held: 0, worded: 0, told: 0, settled: 0, scroll: null });
       let sum = 0;
       [this.times, this.levels] = pane.events;
       this.times = this.times.map((step) => (sum += step));
@@ -187,7 +187,7 @@
         const card = this.cards[this.violations.findIndex(({ at }) => at[0] === this.told)];
         if (card && slide.shows.violations) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
         else this.more.hidden = !this.more.hidden;
-        go(this.told ? this.times[this.told] : time, this, this.told, true);
+        go(this.worded ? this.times[this.worded] : time, this, this.worded, true);
       });
       this.age = element("span.age");
       this.why = element("div.why", element("div.said", this.sentence, this.steps), this.age, this.section);
@@ -276,16 +276,17 @@
       this.settle(now);
       this.chooseSentence(now);
       // On the whiteboard, each message has its sentence, and the last one tells the result of the move.
-      if (valueAt(this.logs.whiteboard, count)) this.told = count;
+      if (valueAt(this.logs.whiteboard, count)) this.held = count;
+      this.followWave();
       this.showDiagram();
       const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.told, !this.point, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
+      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.worded, !this.point, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
       if (!playing && !this.isMoving) this.settled = count;
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
-      if (isDue(2) && this.changes("texts", count, this.scroll, this.told, !this.point, stage(), playing || time)) this.showTexts();
+      if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.point, stage(), playing || time)) this.showTexts();
       if (isDue(2)) write(this.age, ageText(this.toldAge));
     }
 
@@ -428,7 +429,8 @@
     get toldAge() {
       const { told, count } = this;
       if (!told || valueAt(this.logs.whiteboard, count) || isDeciding() || slide.clock !== null) return 0;
-      const isOfStep = time === this.times[count] && count - told === this.isVisible[count] - 1;
+      const isOfWave = this.worded === count && this.waves?.isCurrent[count];
+      const isOfStep = time === this.times[count] && (isOfWave || count - told === this.isVisible[count] - 1);
       return isOfStep ? 0 : time - this.times[told];
     }
 
@@ -436,14 +438,27 @@
     get subject() {
       const hasGroups = this.point ? this.point.groups : valueAt(this.diagram.groups, this.told);
       if (this.toldAge > 0 && !hasGroups) return [[]];
-      return this.point?.subject ?? valueAt(this.subjects, this.told);
+      return this.point?.subject ?? valueAt(this.subjects, this.worded);
+    }
+
+    /** Tell the wave of the `held` event so far. Its last event, `worded`, has the texts, and `told` is its main event. */
+    followWave() {
+      const waves = this.point ? null : this.waves;
+      let last = this.held;
+      while (waves?.toNext[last] && last + waves.toNext[last] <= this.count) last += waves.toNext[last];
+      [this.worded, this.told] = [last, last - (waves?.sinceMain[last] ?? 0)];
+    }
+
+    /** Whether the step buttons stop here: after news, unless its wave continues. */
+    get isAtStep() {
+      return !this.count || (this.isVisible[this.count] && !this.waves?.toNext[this.count]);
     }
 
     /** Choose the event that the sentence tells, as the window does. A milestone is a count, a weight and an urgency. */
     chooseSentence(now) {
       const { count, milestones } = this;
       const read = rank(milestones.length, (i) => milestones[i][0], count);
-      const tell = (told, weight, waiting = []) => Object.assign(this, { told, weight, waiting, since: now });
+      const tell = (held, weight, waiting = []) => Object.assign(this, { held, weight, waiting, since: now });
       if (!playing) {
         const [told, weight] = milestones[read - 1] ?? [0, data.plainWeight];
         const isOwn = isDeciding() || ((isOnEvent || (!this.sinceNews && this.stops.includes(count))) && time === this.times[count]);
@@ -455,7 +470,7 @@
         const last = this.waiting.at(-1);
         const best = this.waiting.reduce((one, other) => (other[1] >= one[1] ? other : one));
         const [told, weight, isUrgent] = best;
-        const isNext = weight > this.weight || (isUrgent && weight === this.weight) || now - this.since >= 1000 * data.hold || !this.told;
+        const isNext = weight > this.weight || (isUrgent && weight === this.weight) || now - this.since >= 1000 * data.hold || !this.held || told <= this.worded;
         if (isNext) tell(told, weight, last === best ? [] : [last]);
         else this.waiting = [best, last];
       }
@@ -463,8 +478,8 @@
     }
 
     showTexts() {
-      const { count, told, boards } = this;
-      const [level, sentence, section, details, decision] = this.point?.texts ?? this.events.slice(1).map((track) => track[told]);
+      const { count, worded, boards } = this;
+      const [level, sentence, section, details, decision] = this.point?.texts ?? this.events.slice(1).map((track) => track[worded]);
       write(this.sentence, `${texts[sentence]} ${texts[valueAt(this.silence, count)]}`.trim());
       write(this.steps, texts[decision]);
       write(this.section, `Why? ${texts[section]}`.trim());
@@ -749,7 +764,7 @@
     show();
   }
 
-  /** Go to the next or the previous event of any branch. With `least`, skip less important events. With `onlyVisible`, skip those that are no news. */
+  /** Go to the next or the previous event of any branch. With `least`, skip less important events. With `onlyVisible`, go by whole steps. */
   function step(direction, least = 0, onlyVisible = false) {
     if (direction < 0 && trail.length && !panes[0].count) return offer(trail.at(-1)[1]);
     if (isDeciding()) return;
@@ -766,7 +781,7 @@
       panes.forEach((pane, i) => (pane.count = counts[i]));
       [isOnEvent, hasPassedEvents] = [true, onlyVisible];
       if (forkHere()) return offer(forkHere());
-      if (panes.some((pane, i) => pane.times[counts[i]] === time && pane.levels[counts[i]] >= least && (!onlyVisible || pane.isVisible[counts[i]]))) return show();
+      if (panes.some((pane, i) => pane.times[counts[i]] === time && pane.levels[counts[i]] >= least && (!onlyVisible || pane.isAtStep))) return show();
     }
   }
 

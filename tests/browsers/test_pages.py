@@ -36,7 +36,14 @@ from tests.browsers.browser import LAPTOP, PHONE, Browser
 from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
-from tests.ui.teaching.share.pages import REPAIR, session_of, step_of, whole, write_page
+from tests.ui.teaching.share.pages import (
+    REPAIR,
+    caption_lines,
+    session_of,
+    step_of,
+    whole,
+    write_page,
+)
 from tests.ui.user import open_window
 
 __all__ = ["browser", "started"]  # fixtures
@@ -77,22 +84,27 @@ def said(browser: Browser) -> str:
     return browser.text(".sentence, .steps").strip()
 
 
+def said_in(window) -> str:
+    """Return the same for a window."""
+    return " ".join(filter(None, caption_lines(window.caption)))
+
+
 def test_steps_show_the_same_sentences_as_the_window(browser, eventful, qtbot):
     browser.open(eventful)
     with open_window(qtbot, session_of(EVENTFUL)) as person:
         for key, command in [(Keys.RIGHT, "step")] * 25 + [(Keys.LEFT, "step-back")] * 5:
             browser.press(key)
             person.window.command_actions[command].trigger()
-            assert said(browser) == person.window.caption.accessibleDescription()
+            assert said(browser) == said_in(person.window)
 
 
 def test_the_step_buttons_stop_where_those_of_the_window_stop(browser, eventful, qtbot):
     browser.open(eventful)
     with open_window(qtbot, session_of(EVENTFUL)) as person:
-        for button, command in [("#step", "step")] * 12 + [("#back", "step-back")] * 5:
+        for button, command in [("#step", "step")] * 25 + [("#back", "step-back")] * 5:
             browser.click(button)
             person.click_button(command)
-            assert said(browser) == person.window.caption.accessibleDescription()
+            assert said(browser) == said_in(person.window)
 
 
 def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):
@@ -121,7 +133,7 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             tokens = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE).tokens
             words = [f"Says: {sign.face.words}" for sign in tokens if sign.face.words]
             assert [line for line in shown if line.startswith("Says: ")] == words
-            assert said(browser) == window.caption.accessibleDescription()
+            assert said(browser) == said_in(window)
 
 
 def diagrams(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:

@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.point import StagePoint, event_point
+from raftviz.core.explain.point import StagePoint, event_point, shown_point
 from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
@@ -62,14 +62,14 @@ class AnimationPicture(QWidget):
     def paint(
         self,
         moment: Moment,
-        explained: Moment,
+        point: StagePoint,
         violations: list[Violation],
         *,
         is_last: bool = False,
     ) -> Pixels:
         """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
         self._stage.set_playing(playing=not is_last)
-        self.show_moment(moment, event_point(explained, violations), violations)
+        self.show_moment(moment, point, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
         self.render(image, QPoint())
         pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)
@@ -100,6 +100,7 @@ class AnimationExport:
         self._session = Session(session.history, session.checker)
         self._session.spoilers.level = session.spoilers.secrecy.shown_details
         self._session.spoilers.viewpoint = session.spoilers.secrecy.viewpoint
+        self._tells_waves = session.tells_waves
         self._branch = session.branch
         self._times = times
         self._path = path
@@ -141,7 +142,11 @@ class AnimationExport:
                 session.restore_cursor(Cursor(branch, branch.count_at(time_us), time_us))
                 held_event.follow(session, number * FRAME_MS / 1_000)
                 explained = held_event.moment(session)
+                if self._tells_waves and session.tells_waves:
+                    point = shown_point(session, explained)
+                else:
+                    point = event_point(explained, session.violations)
                 is_last = number == len(self._times)
-                yield picture.paint(session.moment, explained, session.violations, is_last=is_last)
+                yield picture.paint(session.moment, point, session.violations, is_last=is_last)
         finally:
             picture.deleteLater()

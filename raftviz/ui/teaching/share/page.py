@@ -227,7 +227,7 @@ class PageExport:
                     all_follow=follow,
                 )
                 if run.tells_news:
-                    pauses.note(shown, told, *stage.noted_subjects[moment.count])
+                    pauses.note(shown, told, *stage.noted_subjects[moment.count], sentences.wave)
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
                     point = point_at(moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT)
                     rests[moment.count - start.count] = sentences.rest(point) | stage.rest(

@@ -63,7 +63,12 @@ class PauseTracks:
         }
 
     def note(
-        self, state: StageState, told: Headline, subject: SentenceSubject, played: SentenceSubject
+        self,
+        state: StageState,
+        told: Headline,
+        subject: SentenceSubject,
+        played: SentenceSubject,
+        wave: StagePoint | None,
     ) -> None:
         """Add a state with the sentence and the subject of its event. In playback, the logs show ``played``."""
         moment = state.moment
@@ -81,7 +86,9 @@ class PauseTracks:
                 playing.check,
                 playing.deletions,
             )
-        if not state.is_whiteboard:
+        if wave:
+            subject = wave.subject if count else wave.subject.shown_at(moment)
+        elif not state.is_whiteboard:
             subject = only_named(StagePoint(told, subject, moment))
         self._ages.append(min(count, moment.count - self._news_count))
         self._subjects.note(count, _named_outlines(subject, state))

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 import attrs
 
 from raftviz.core.explain.chronicle import Chronicle, ChronicleLine
-from raftviz.core.explain.decision_steps import decision_line
+from raftviz.core.explain.decision_steps import decider_prefix, decision_at, decision_line
 from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.outcomes import (
     Headline,
@@ -15,6 +15,7 @@ from raftviz.core.explain.outcomes import (
     silence,
 )
 from raftviz.core.explain.point import StagePoint, point_at
+from raftviz.core.explain.waiting_clients import waiting_note
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests
@@ -22,11 +23,13 @@ from raftviz.core.session.news import is_news, matters, newest_news, told_news
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy.rules import Secrecy
-from raftviz.raft.messages import InstallSnapshotRequest
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.raft.sentences import Text, paragraph
 from raftviz.ui.teaching.share.drawings import Table, Track
+from raftviz.ui.teaching.share.wave_tracks import WaveTracks
 
 MOST_DECISIONS = 5_000
 """In a page with more events, the events of background traffic have a sentence, but no steps.
@@ -66,7 +69,12 @@ class SentenceTracks:
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
         self._is_visible: list[int] = []
-        """0 if the step buttons skip an event. Otherwise 1, plus the number of events since the one that they tell."""
+        """0 if an event is no news. Otherwise 1, plus the number of events since the one that its step tells."""
+        self._waves = WaveTracks(stretch)
+        self.wave: StagePoint | None = None
+        """The point of the wave up to the last noted moment, if its event belongs to one."""
+        self._decision = -1, ""
+        """The last explained count with its line. The disk writes of a wave repeat this line."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
@@ -88,6 +96,7 @@ class SentenceTracks:
         return {
             "events": [*zip(*self._events, strict=True)],
             "isVisible": self._is_visible,
+            "waves": self._waves.data if self._tells_news else None,
             "milestones": told,
             "stops": [count - start for count in self._stops if count not in self._told],
             "silence": self._silence,
@@ -109,7 +118,12 @@ class SentenceTracks:
         last = moment.last
         if moment.secrecy.hides_conclusions:
             self._secret[moment.secrecy.hides_explanations] = moment
-        if not count and self._tells_news and not moment.network.is_whiteboard:
+        tells_news = self._tells_news and not moment.network.is_whiteboard
+        tells_waves = tells_news and not moment.secrecy.hides_explanations
+        self.wave = self._waves.note(moment, violated) if tells_waves else None
+        if self.wave:
+            told, texts = self._about_wave(self.wave, moment)
+        elif not count and tells_news:
             told, texts = self._about(
                 newest_news(moment, self._milestones), violated, has_steps=True
             )
@@ -117,26 +131,24 @@ class SentenceTracks:
             told, texts = self._about(
                 self._milestones.told_moment(moment), violated, has_steps=True
             )
-        elif last and self._is_repeated(moment, last) and not violated:
-            key = (
-                last.because[0].reason.id,
-                last.because[0].wording,
-                *last.because[0].values.items(),
-            )
-            if key not in self._repeated:
-                self._repeated[key] = self._about(moment, (), has_steps=False)
-            told, texts = self._repeated[key]
+        elif last and not violated and self._is_repeated(moment, last, is_idle=tells_waves):
+            told, texts = self._about_repeated(moment, last)
         else:
             has_steps = self._has_all_steps or moment.count in self._detailed
             told, texts = self._about(moment, violated, has_steps=has_steps)
-        is_visible = not count or bool(violated) or is_news(moment)
-        passed = moment.count - told_news(moment).count if is_visible and not violated else 0
-        self._is_visible.append(is_visible + min(passed, count))
+        if violated or not count or self.wave:
+            self._is_visible.append(1)
+        elif not tells_waves and is_news(moment):
+            self._is_visible.append(1 + min(moment.count - told_news(moment).count, count))
+        else:
+            self._is_visible.append(0)
         self._events.append((moment.time_us - self._before_us, *texts))
         self._before_us = moment.time_us
         remark = silence(moment) if lacks_leader else ""
         if not (lacks_leader or all_follow):  # Only a server without a leader wants an election.
             remark = protection_note(moment)
+        if tells_waves and not remark:
+            remark = waiting_note(moment)
         self._silence.note(count, self._texts.number(remark) if remark else 0)
         return told
 
@@ -146,28 +158,33 @@ class SentenceTracks:
         sentence, empty = self._texts.number(told.sentence), self._texts.number("")
         if explained is None:
             return {"told": 0, "texts": (Notability.ROUTINE, sentence, empty, empty, empty)}
-        _, (level, _, *reasons) = self._about(
+        _, (level, _, section, details, steps) = self._about(
             explained, [told.violation] if told.violation else [], has_steps=True
         )
+        steps = steps and self._steps(explained, told.sentence)
         return {
             "told": max(0, explained.count - self._stretch.start.count),
-            "texts": (level, sentence, *reasons),
+            "texts": (level, sentence, section, details, steps),
         }
 
-    def _is_repeated(self, moment: Moment, last: Record) -> bool:
-        """Return whether the last event is routine and has no steps, so that its reason decides its texts."""
+    def _is_repeated(self, moment: Moment, last: Record, *, is_idle: bool) -> bool:
+        """Return whether the last event is routine, so that its reason decides its sentence.
+
+        If it ``is_idle``, it is already known to be no news.
+        """
         because = last.because
-        is_routine = not self._has_all_steps and moment.count not in self._by_count
-        if any(isinstance(flight.message, InstallSnapshotRequest) for flight in last.flights):
+        is_routine = (is_idle or not self._has_all_steps) and moment.count not in self._by_count
+        if any(_carries_data(flight) for flight in last.flights):
             return False
-        if last.has(SEND_HEARTBEAT) and any(matters(flight, moment) for flight in last.flights):
+        may_matter = not is_idle and last.has(SEND_HEARTBEAT)
+        if may_matter and any(matters(flight, moment) for flight in last.flights):
             return False
         return is_routine and len(because) == 1 and because[0].reason.id in _REPEATED
 
     def _about(
         self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool
     ) -> tuple[Headline, _Texts]:
-        secrecy, number = moment.secrecy, self._texts.number
+        secrecy = moment.secrecy
         last = None if secrecy.hides_explanations else moment.last
         if secrecy.hides_explanations and rests(moment):
             told = point_at(moment, self._milestones).headline
@@ -175,6 +192,33 @@ class SentenceTracks:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
+        return self._numbered(told, moment, has_steps=has_steps)
+
+    def _about_repeated(self, moment: Moment, last: Record) -> tuple[Headline, _Texts]:
+        because = last.because[0]
+        key = because.reason.id, because.wording, *because.values.items()
+        if key not in self._repeated:
+            self._repeated[key] = self._about(moment, (), has_steps=False)
+        told, texts = self._repeated[key]
+        if self._has_all_steps and moment.secrecy.shows_terms:
+            texts = (*texts[:4], self._steps(moment, told.sentence))
+        return told, texts
+
+    def _about_wave(self, wave: StagePoint, moment: Moment) -> tuple[Headline, _Texts]:
+        main = wave.explained or moment
+        is_first = moment.count == self._stretch.start.count
+        has_steps = self._has_all_steps or is_first or main.count in self._detailed
+        told, texts = self._numbered(wave.headline, main, has_steps=has_steps)
+        if moment.last and main is not moment and not told.is_violation:
+            texts = (notability(moment.last), *texts[1:])
+        return told, texts
+
+    def _numbered(
+        self, told: Headline, moment: Moment, *, has_steps: bool
+    ) -> tuple[Headline, _Texts]:
+        """Store a sentence together with the reasons of the last event before a moment."""
+        secrecy, number = moment.secrecy, self._texts.number
+        last = None if secrecy.hides_explanations else moment.last
         details: Text = paragraph(*[because.phrase for because in last.because]) if last else ""
         if told.is_violation and (violation := told.violation):
             name = secrecy.property_name(violation.property.title)
@@ -190,8 +234,22 @@ class SentenceTracks:
             number(told.sentence),
             number(told.section),
             number(str(details)),
-            number(decision_line(moment)) if has_steps and last else 0,
+            self._steps(moment, told.sentence) if has_steps and last else 0,
         )
+
+    def _steps(self, moment: Moment, sentence: str) -> int:
+        """Return the number of the line below a sentence."""
+        if self._decision[0] != moment.count:
+            if self.wave:  # ``decision_line`` omits heartbeats, but in a wave they are news.
+                decision = decision_at(moment)
+                self._decision = moment.count, decision.line if decision else ""
+            else:
+                self._decision = moment.count, decision_line(moment)
+        line = self._decision[1]
+        if not line:
+            return 0
+        name = moment.naming.name(moment.branch[moment.count - 1].part)
+        return self._texts.number(decider_prefix(name, sentence) + line)
 
     def chronicle(self, secrecy: Secrecy) -> Iterator[ChronicleLine]:
         """Yield the lines of the chronicle that are about events of the page, with the headings of their terms."""
@@ -211,3 +269,9 @@ class SentenceTracks:
 
     def _lines(self, moment: Moment) -> list[ChronicleLine]:
         return Chronicle(self._milestones, moment.branch).lines(moment, most=_MOST_LINES)
+
+
+def _carries_data(flight: Flight) -> bool:
+    message = flight.message
+    has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
+    return has_entries or isinstance(message, InstallSnapshotRequest)

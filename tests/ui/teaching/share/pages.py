@@ -83,6 +83,12 @@ at 400ms
 """
 
 
+def caption_lines(caption) -> tuple[str, str]:
+    """Return the whole sentence of the window's caption, and the line below it."""
+    line = caption._decision.line if caption._decision else ""
+    return caption._whole_text, line and caption.steps.prefix + line
+
+
 def value_at(track, count: int):
     at = bisect_right(track[::2], count)
     return track[2 * at - 1] if at else 0

@@ -286,7 +286,8 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
     monkeypatch.setattr(sentence_tracks, "MOST_DECISIONS", 10)
     *long_sentences, long_steps = texts()
     assert long_sentences == sentences
-    assert steps == [decision_line(moment) for moment in stretch.moments()]
+    checks = [re.sub(r"^S\d: ", "", line) for line in steps]
+    assert checks == [decision_line(moment) for moment in stretch.moments()]
     assert any(long_steps[:20])
     assert all(long_step in ("", other) for long_step, other in zip(long_steps, steps, strict=True))
 

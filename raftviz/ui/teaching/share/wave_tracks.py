@@ -1,0 +1,62 @@
+"""Groups the events of a shared page into the waves that the window's free play shows."""
+
+from collections.abc import Sequence
+
+from raftviz.core.explain.point import StagePoint, wave_point
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.news import age_us, newest_news
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.waves import Wave, continues_wave, is_wave_news, wave_at
+from raftviz.core.sim.history import Moment
+
+
+class WaveTracks:
+    """Finds the waves in one pass. Call ``note`` for each moment that tells waves, in order."""
+
+    def __init__(self, stretch: Stretch) -> None:
+        self._start, self._milestones = stretch.start.count, stretch.cursor.milestones
+        self._violating = {violation.event for violation in stretch.violations}
+        self._numbers: tuple[int, ...] = ()
+        """The events of the newest wave so far."""
+        self._to_next = [0] * (len(stretch) + 1)
+        """For each moment, the number of events until its wave continues, or 0."""
+        self._since_main = [0] * (len(stretch) + 1)
+        """For each moment, the number of events since the main event of its wave."""
+        self._is_current = [0] * (len(stretch) + 1)
+        """For each moment, whether this main event counts as the present one, so that it has no age."""
+
+    @property
+    def data(self) -> dict[str, object]:
+        """The tracks, as the script of the page reads them."""
+        return {
+            "toNext": self._to_next,
+            "sinceMain": self._since_main,
+            "isCurrent": self._is_current,
+        }
+
+    def note(self, moment: Moment, violated: Sequence[Violation]) -> StagePoint | None:
+        """Return the point of the wave up to this moment, or None if its event is no news."""
+        wave, count = self._wave_until(moment), moment.count - self._start
+        if wave is None:
+            return None
+        if self._numbers and self._numbers[-1] in wave.numbers:
+            previous = max(0, self._numbers[-1] + 1 - self._start)
+            self._to_next[previous] = count - previous
+        self._numbers = wave.numbers
+        point = wave_point(wave, violated)
+        main = point.explained or moment
+        self._since_main[count] = min(count, moment.count - main.count)
+        self._is_current[count] = int(not age_us(main, moment))
+        return point
+
+    def _wave_until(self, moment: Moment) -> Wave | None:
+        if moment.count == self._start:
+            return wave_at(newest_news(moment, self._milestones), self._violating, moment.count)
+        previous = self._numbers[-1] if self._numbers else -1
+        has_violation = any(previous <= number < moment.count for number in self._violating)
+        if previous < self._start or has_violation:  # Only these rare cases need to look back.
+            return wave_at(moment, self._violating)
+        if not is_wave_news(moment):
+            return None
+        earlier = self._numbers if continues_wave(previous, moment) else ()
+        return Wave((*earlier, moment.count - 1), moment)
