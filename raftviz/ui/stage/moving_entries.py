@@ -96,7 +96,8 @@ class MovingEntries(QWidget):
 
     def _origin(self, frame: StageFrame, motion: CommitMotion, plan: RingLayout) -> Point:
         """Return the end of the full tally. Without a tally, return a point beside the leader."""
-        if signs := tally_signs(plan, full_tally(frame.state, motion), frame.state.servers):
+        state = frame.state
+        if signs := tally_signs(plan, full_tally(state, motion), state.servers, state.clients):
             return signs[0].box.grown(-1, 0).at(1, 0.5)
         x, y = plan.center(motion.leader)
         dx, dy = LineSegment(x, y, self._logs.x(), self._logs.y()).direction

@@ -45,6 +45,16 @@ class Box(NamedTuple):
             and other.y < self.y + self.h
         )
 
+    def meets(self, start: tuple[float, float], end: tuple[float, float]) -> bool:
+        """Return whether the straight line between two points passes through the box."""
+        (x, y, w, h), (x1, y1), (x2, y2) = self, start, end
+        # These are twice the distances between the two centers.
+        across, down = x1 + x2 - 2 * x - w, y1 + y2 - 2 * y - h
+        dx, dy = x2 - x1, y2 - y1
+        if abs(across) >= w + abs(dx) or abs(down) >= h + abs(dy):
+            return False
+        return abs(across * dy - down * dx) <= w * abs(dy) + h * abs(dx)
+
     def distances(self, x: float, y: float) -> tuple[float, float]:
         """Return the horizontal and the vertical distance to a point. Inside the box, they are 0."""
         return max(self.x - x, 0.0, x - self.x - self.w), max(self.y - y, 0.0, y - self.y - self.h)

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.ui.stage.model.bursts import BurstFinder, Bursts
+from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.messages import (
     MessageState,
     has_tag,
@@ -40,6 +41,7 @@ class RestingTraffic(msgspec.Struct, frozen=True):
     time_us: int
     tallies: tuple[Tally, ...]
     servers: tuple[ServerState, ...]
+    clients: tuple[ClientState, ...]
 
 
 class TrafficTracker:
@@ -131,4 +133,6 @@ def _resting_traffic(state: StageState, *, has_words: bool) -> RestingTraffic:
     for message, lane in zip(waiting, lanes, strict=True):
         placed.append(replace(message, progress=_WAITING * (1 - ahead[lane] / lengths[lane])))
         ahead[lane] += 1
-    return RestingTraffic(shown_messages(state, placed), time_us, state.tallies, state.servers)
+    return RestingTraffic(
+        shown_messages(state, placed), time_us, state.tallies, state.servers, state.clients
+    )

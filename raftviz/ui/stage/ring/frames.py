@@ -63,7 +63,7 @@ def beside_ring(
     if not (state.tallies and size[0]):
         return state
     plan = layout_of(ring_occupants(state), size, text_scale)
-    signs = tally_signs(plan, state.tallies, state.servers)
+    signs = tally_signs(plan, state.tallies, state.servers, state.clients)
     named = {sign.tally.server: sign.tally.label for sign in signs if sign.form.has_names}
     return attrs.evolve(state, named_tallies=named) if named else state
 

@@ -100,7 +100,7 @@ def tally(sign: symbol_data.TallySign, theme: Theme, typeface: Typeface) -> Draw
     form, colors = sign.form, theme.term(sign.color)
     border = None if sign.tally.hides_need else round_stroke(colors.line, theme.stroke)
     box = Box.around(0, 0, sign.box.w / 2, sign.box.h / 2)
-    yield Figure(rounded(box, form.pitch / 2 + 3), border, theme.surface)
+    yield Figure(rounded(box, form.pitch / 2 + form.padding), border, theme.surface)
     rim = round_stroke(colors.line, 1.3)
     filled = colors.solid if form.has_names else colors.line
     for at, (_, names, empty) in enumerate(sign.tally.rows):

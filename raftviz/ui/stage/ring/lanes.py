@@ -1,20 +1,34 @@
 """Calculates the lanes on which messages travel. Each direction of a link has a lane of its own.
 
-A lane is a flat arc. It bends further if it would touch another server.
+A lane is a flat arc. It bends further if it would touch another server, or the room for a tally.
 """
 
 from functools import lru_cache
-from itertools import groupby, pairwise
+from itertools import dropwhile, groupby, pairwise, product, starmap
 from math import dist, hypot, inf, pi, sin, sqrt
 from statistics import fmean
 from typing import NamedTuple
 
+import attrs
+
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, LineSegment
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout, SideArea
+from raftviz.ui.stage.model.tallies import MOST_NAMED
+from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, token_font, without_clients
+from raftviz.ui.stage.ring.tally_places import neighbors, tally_room
 
-_BENDS = (0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
+_BENDS = (0.0, 0.03, 0.06, -0.06, 0.09, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 """How far the middle of a link can move to the inside, as fractions of its length."""
+
+_CLOSE_BEND = 0.06
+"""The usual bend of a link that runs close to two short links."""
+
+_DETOURS = sorted(
+    (abs(step) * (0.5 + abs(apex - 0.5) / 2) + abs(port - 0.5), 0.07 * step, apex, port)
+    for step, apex, port in product(range(-5, 6), (0.5, 0.9), (0.5, 0.15, 0.85))
+    if step or apex == 0.5
+)
+"""The routes of a client's link, each after its cost. Their bends are fractions of the link's length."""
 
 _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 """Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds lanes."""
@@ -24,6 +38,17 @@ _ROOM_FOR_FIVE = 13.0
 
 _STEPS = 32
 """The number of parts into which a search divides a lane."""
+
+
+class _Route(NamedTuple):
+    """A link passes about ``bend`` pixels beside the straight line, and bends most at the position ``apex``.
+
+    It ends below a client at the fraction ``port`` of this client's width.
+    """
+
+    bend: float = 0.0
+    apex: float = 0.5
+    port: float = 0.5
 
 
 class Lane(NamedTuple):
@@ -69,6 +94,12 @@ class Lane(NamedTuple):
         xs, ys = zip(*self.points(6), strict=True)
         return LineSegment(min(xs), min(ys), max(xs), max(ys)).box.grown(2, 2)
 
+    def meets(self, box: Box) -> bool:
+        """Return whether the lane passes through a box."""
+        xs, ys = self[::2], self[1::2]
+        is_near = box.touches(Box(min(xs), min(ys), max(xs) - min(xs), max(ys) - min(ys)))
+        return is_near and any(starmap(box.meets, pairwise(self.points(12))))
+
     def distance(self, x: float, y: float) -> float:
         """Return the distance between a point and the nearest point of the lane."""
         return min(LineSegment(*p, *q).distance(x, y) for p, q in pairwise(self.points(10)))
@@ -77,8 +108,10 @@ class Lane(NamedTuple):
 @lru_cache(maxsize=4096)
 def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool = False) -> Lane:
     """Return the lane from a sender to a receiver. A cut lane ends at its barrier, or at the tear."""
-    bend = _bend(plan, min(source, target), max(source, target))
-    lane = _arc(plan, source, target, (bend if source < target else -bend), 1)
+    bend, apex, port = _route(plan, min(source, target), max(source, target))
+    if source > target:
+        bend, apex = -bend, 1 - apex
+    lane = _arc(plan, source, target, _Route(bend, apex, port), 1)
     if not is_cut:
         return lane
     area = plan.side_of(source)
@@ -86,11 +119,6 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
         return lane.until(0.5)
     parts = (step / 100 for step in range(1, 100))
     return lane.until(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
-
-
-def token_font(plan: RingLayout) -> float:
-    """Return the text size of tokens. At the normal text size, it is a little smaller than that of servers."""
-    return plan.font if plan.font > SMALLEST_FONT + 2 else SMALLEST_FONT
 
 
 def tokens_have_words(plan: RingLayout) -> bool:
@@ -105,7 +133,7 @@ def tokens_have_words(plan: RingLayout) -> bool:
 @lru_cache(maxsize=256)
 def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
     """Return the curve between the two lanes of a link. ``low`` is the lower address."""
-    return _arc(plan, low, high, _bend(plan, low, high))
+    return _arc(plan, low, high, _route(plan, low, high))
 
 
 def _spread(plan: RingLayout, line: LineSegment) -> float:
@@ -118,13 +146,11 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
     return min(most, font * (wide * abs(uy) + high * abs(ux)))
 
 
-def _arc(plan: RingLayout, source: Address, target: Address, bend: float, side: int = 0) -> Lane:
-    """Return an arc from rim to rim, whose middle is about ``bend`` pixels beside the straight line.
-
-    With a ``side`` of 1 or -1, return the lane on that side of the arc.
-    """
-    line = LineSegment(*plan.anchor(source), *plan.anchor(target))
-    (ux, uy), (x, y) = line.direction, line.at(0.5)
+def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side: int = 0) -> Lane:
+    """Return an arc from rim to rim. With a ``side`` of 1 or -1, return the lane on that side of the arc."""
+    bend, apex, port = route
+    line = LineSegment(*plan.anchor(source, port), *plan.anchor(target, port))
+    (ux, uy), (x, y) = line.direction, line.at(apex)
     spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
     cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
     # The ends of the two lanes stay near each other, so that they do not meet those of the next link.
@@ -132,7 +158,7 @@ def _arc(plan: RingLayout, source: Address, target: Address, bend: float, side: 
     aim = x - uy * aside, y + ux * aside
 
     def end(address: Address) -> tuple[float, float]:
-        x, y = plan.anchor(address)
+        x, y = plan.anchor(address, port)
         ux, uy = LineSegment(x, y, *aim).direction
         reach = plan.reach if address > 0 else 0.0
         if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
@@ -143,32 +169,95 @@ def _arc(plan: RingLayout, source: Address, target: Address, bend: float, side: 
     return Lane(*end(source), cx, cy, *end(target))
 
 
-@lru_cache(maxsize=2048)
-def _bend(plan: RingLayout, low: Address, high: Address) -> float:
-    """Return how far a link bends, so that it touches no other server, and stays on its side of a tear."""
+def _route(plan: RingLayout, low: Address, high: Address) -> _Route:
     if not plan.has_labels:
-        return 0.0
+        return _Route()
+    if low < 0:
+        return _detour(without_clients(plan), plan.clients[low], high)
+    return _Route(_bend(without_clients(plan), low, high))
+
+
+@lru_cache(maxsize=1024)
+def _detour(ring: RingLayout, client: Box, server: int) -> _Route:
+    """Return the route on which the link of a client crosses least."""
+    plan = attrs.evolve(ring, clients={-1: client})
+    length, obstacles = dist(plan.anchor(-1), plan.center(server)), _obstacles(ring, server)
+    discs = [plan.center(other) for other in plan.servers if other != server]
+    top = client.y + client.h
+    room = Box(0, top, plan.width, plan.footer.y - top).grown(-plan.token, 0)
+    best, least = _Route(), inf
+    for effort, part, apex, port in _DETOURS:
+        if effort >= least:
+            break
+        route, cost = _Route(part * length, apex, port), effort
+        for side in (1, -1):
+            points = _arc(plan, -1, server, route, side).points(16)
+            nearest = min(starmap(dist, product(points, discs)), default=inf)
+            cost += max(0.0, plan.reach + 2 - nearest)
+            if cost >= least or not all(starmap(room.contains, points)):
+                break
+            lines = [*pairwise(points[::2])]
+            cost += sum([weight for box, weight in obstacles if any(starmap(box.meets, lines))])
+            if cost >= least:
+                break
+        else:
+            best, least = route, cost
+    return best
+
+
+def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:
+    """Return what the lanes from clients to a server avoid, each with the cost of crossing it.
+
+    This server probably has a tally while a client waits. Another one rarely has, except beyond a tear.
+    """
+    rooms = [(tally_room(plan, server), 4.0)]
+    rooms += [(tally_room(plan, at), 0.7) for at in plan.servers if plan.are_apart(server, at)]
+    if len(plan.servers) > MOST_NAMED:  # In a crowded ring, a tally has no other place.
+        rooms += [(tally_room(plan, at), 2) for at in neighbors(plan, server)]
+    rooms += [(area.caption, 2) for area in plan.sides]
+    rooms += [(box, 2) for _, box in plan.server_labels]
+    return [(box.grown(3, 3), cost) for box, cost in rooms if box and box.h]
+
+
+@lru_cache(maxsize=2048)
+def _bend(plan: RingLayout, low: int, high: int) -> float:
+    """Return how far a link bends, so that it touches no server or tally, and stays on its side of a tear."""
     line, inside = LineSegment(*plan.anchor(low), *plan.anchor(high)), (plan.ring.x, plan.ring.y)
     area = plan.side_of(low) if plan.side_of(low) is plan.side_of(high) else None
     length = hypot(line.x2 - line.x1, line.y2 - line.y1) * (1 if line.side(*inside) >= 0 else -1)
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
+    ends = (low, high) if high in neighbors(plan, low) else ()
+    rooms = [room.grown(3, 3) for end in ends if (room := tally_room(plan, end))]
 
     def overlap(bend: float) -> float:
-        arcs = [_arc(plan, low, high, bend, side) for side in (1, -1)]
+        arcs = [_arc(plan, low, high, _Route(bend), side) for side in (1, -1)]
         points = [point for arc in arcs for point in arc.points(16)]
-        is_hidden = any(box.contains(*point) for box in plan.clients.values() for point in points)
+        is_hidden = any(starmap(plan.client_row.contains, points))
         if is_hidden or any(not (0 < x < plan.width and 0 < y < plan.footer.y) for x, y in points):
             return inf
         nearest = min((hypot(x - o.x, y - o.y) for x, y in points for o in others), default=inf)
-        boxes = (Box.around(*point, plan.token, plan.token) for point in points)
-        astray = fmean(not area.surrounds(box) for box in boxes) if area else 0.0
-        return max(0.0, plan.reach + 2 - nearest) + astray
+        astray = _share_outside(area, points, plan.token) if area else 0.0
+        # This costs least, because a tally can take another place.
+        is_on_tally = any(arc.meets(room) for arc in arcs for room in rooms)
+        return max(0.0, plan.reach + 2 - nearest) + astray + 0.01 * is_on_tally
 
     # A link that skips one server runs close to two short links, whose tokens have no room to give way.
     skipped = sum(line.side(spot.x, spot.y) * length < 0 for spot in others)
-    is_close = low > 0 and skipped == 1 and len(plan.servers) in (6, 7)
-    usual = _BENDS[is_close] * length
-    return min((part * length for part in _BENDS), key=overlap) if overlap(usual) else usual
+    is_close = skipped == 1 and len(plan.servers) in (6, 7)
+    overlaps = {}
+    for part in (_CLOSE_BEND, *_BENDS) if is_close else _BENDS:
+        overlaps[part] = overlap(part * length)
+        if not overlaps[part]:
+            break
+    return min(overlaps, key=overlaps.__getitem__) * length
+
+
+def _share_outside(area: SideArea, points: list[tuple[float, float]], half: float) -> float:
+    """Return at which fraction of the points a token would reach out of an area."""
+    xs, ys = zip(*points, strict=True)
+    if area.surrounds(LineSegment(min(xs), min(ys), max(xs), max(ys)).box.grown(half, half)):
+        return 0.0
+    return fmean(not area.surrounds(Box.around(*point, half, half)) for point in points)
 
 
 @lru_cache(maxsize=4096)
@@ -200,6 +289,9 @@ def free_stretch(
 
     if len(clear) < _STEPS / 4 or boxes[clear[0]].touches(boxes[clear[-1]]):
         clear = free or [max(range(_STEPS + 1), key=room)]
+    elif len(clear) > _STEPS / (3 if tokens_have_words(plan) else 2):
+        # A step stops when a token has just been sent, and its sender has an outline then.
+        clear = [*dropwhile(lambda at: room(at) < plan.reach + 1, clear)] or clear
     runs = (
         [at for _, at in run] for _, run in groupby(enumerate(clear), lambda two: two[1] - two[0])
     )

@@ -88,7 +88,7 @@ def layout(
         room = room._replace(h=room.h - line_height(font))
     plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
-    plan = attrs.evolve(plan, clients=pills)
+    plan = attrs.evolve(plan, clients=pills, client_row=row)
     usual = _pills(row, range(FEW_CLIENTS), (), font).values()
     starts = tuple([pill.at(0.5, 1) for pill in usual])
     order = order or with_neighbors(servers, groups)
@@ -124,6 +124,7 @@ def outline_layout(
         plan,
         servers={server: plan.servers[server] for server in servers},
         clients={client: pills.get(client, row._replace(w=0)) for client in clients},
+        client_row=row if outline.contacts else plan.client_row,
     )
     return with_sides(plan, groups, order, row.y + row.h + 3 if outline.contacts else 2)
 

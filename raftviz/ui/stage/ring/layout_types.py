@@ -1,7 +1,8 @@
 """The types that describe a layout of the cluster diagram."""
 
+from functools import lru_cache
 from math import atan2, hypot, sqrt, tau
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import attrs
 
@@ -89,12 +90,9 @@ class SideArea:
 
     def surrounds(self, box: Box) -> bool:
         """Return whether a whole box is on this side of the tears."""
-        corners = box.corners
-        return all(map(self.faces, corners)) and all(
-            tear.crossing(LineSegment(*corners[at - 1], *corners[at])) is None
-            for tear in self.tears
-            for at in range(4)
-        )
+        hub, first, last = self.outline[0], self.outline[1], self.outline[-1]
+        is_torn = box.meets(hub, first) or box.meets(hub, last)
+        return not is_torn and all(map(self.faces, box.corners))
 
 
 @attrs.frozen(eq=False)
@@ -120,6 +118,8 @@ class RingLayout:
     text_scale: float
     server_labels: tuple[tuple[str, Box], ...] = ()
     """What an author calls some of the servers, and where these words stand."""
+    client_row: Box = Box(0, 0, 0, 0)  # noqa: RUF009 - a box is immutable
+    """The room of all clients, also of those that are still to come."""
 
     @property
     def reach(self) -> float:
@@ -133,11 +133,11 @@ class RingLayout:
         x, y, w, h = self.clients[address]
         return x + w / 2, y + h / 2
 
-    def anchor(self, address: Address) -> tuple[float, float]:
+    def anchor(self, address: Address, across: float = 0.5) -> tuple[float, float]:
         """Return the point at which the lanes of a server or a client aim. Those of a client end below it."""
         if address > 0:
             return self.center(address)
-        x, y = self.clients[address].at(0.5, 1)
+        x, y = self.clients[address].at(across, 1)
         return x, y + self.token
 
     def crown_room(self, server: int) -> Box | None:
@@ -146,9 +146,10 @@ class RingLayout:
         is_small = radius < CROWNED_RADIUS * self.font
         return Box.around(x, y - 1.2 * radius, 0.4 * radius, 0.3 * radius) if is_small else None
 
-    def around_disc(self, server: int, wide: float, high: float) -> set[Box]:
-        """Return boxes of this size that touch the outline of a disc, or its crown."""
-        (x, y), reach, crown = self.center(server), self.radius + _GAP, self.crown_room(server)
+    def around_disc(self, server: int, wide: float, high: float, away: float = 0) -> set[Box]:
+        """Return boxes of this size that are ``away`` from the outline of a disc, and clear of its crown."""
+        (x, y), crown = self.center(server), self.crown_room(server)
+        reach = self.radius + _GAP + away
         corners = [
             (left, y - part * high)
             for left in (x - reach - wide, x + reach)
@@ -185,3 +186,24 @@ class RingLayout:
             and not any(box.touches(area.caption) for area in self.sides)
             and not any(box.touches(label) for _, label in self.server_labels)
         )
+
+
+def token_font(plan: RingLayout) -> float:
+    """Return the text size of tokens. At the normal text size, it is a little smaller than that of servers."""
+    return plan.font if plan.font > SMALLEST_FONT + 2 else SMALLEST_FONT
+
+
+@lru_cache(maxsize=256)
+def without_clients(plan: RingLayout) -> RingLayout:
+    """Return one object for all layouts that differ only in their clients.
+
+    Tallies and lanes are cached for this object, so a new client neither moves them nor starts a new search.
+    """
+    fields = attrs.asdict(plan, recurse=False)
+    del fields["servers"], fields["clients"]
+    return _shared_layout(tuple(plan.servers.items()), **fields)
+
+
+@lru_cache(maxsize=64)
+def _shared_layout(servers: tuple[tuple[int, RingPosition], ...], **fields: Any) -> RingLayout:
+    return RingLayout(servers=dict(servers), clients={}, **fields)

@@ -6,8 +6,8 @@ from itertools import product
 from math import hypot
 
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
-from raftviz.ui.stage.ring.lanes import Lane, token_font
-from raftviz.ui.stage.ring.layout_types import RingLayout, line_height
+from raftviz.ui.stage.ring.lanes import Lane
+from raftviz.ui.stage.ring.layout_types import RingLayout, line_height, token_font
 from raftviz.ui.stage.ring.message_data import FieldsSign, MessageSign
 
 _GRID, _GAP = 8, 7

@@ -176,7 +176,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
             replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
             for server in servers
         ]
-    tallies = tally_signs(plan, ring.tallies, ring.servers)
+    tallies = tally_signs(plan, ring.tallies, ring.servers, ring.occupants.clients)
     return ClusterPicture(
         plan,
         tuple([signs.server_sign(plan, ring, server) for server in servers]),

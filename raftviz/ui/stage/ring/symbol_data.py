@@ -23,6 +23,7 @@ from raftviz.ui.stage.ring.layout_types import (
     SideArea,
     small_font,
 )
+from raftviz.ui.stage.ring.tally_forms import TallyForm
 
 
 class Sign:
@@ -124,56 +125,6 @@ class ServerSign(Sign):
     def reach(self) -> float:
         """The radius of a circle around the server and its timer."""
         return self.radius + 2
-
-
-class TallyForm(NamedTuple):
-    """The measures of a tally. Its label is left of the slots, or above them if it ``is_stacked``.
-
-    The two rows of joint consensus have a heading above them. A stacked label can have two ``label_lines``.
-    """
-
-    font: float
-    rows: int
-    slots: int
-    label_width: float
-    has_names: bool
-    is_stacked: bool = False
-    heading_width: float = 0
-    label_lines: int = 1
-
-    @property
-    def pitch(self) -> float:
-        """The distance between two slots."""
-        return round(2.05 * self.font) if self.has_names else self.font
-
-    @property
-    def size(self) -> tuple[float, float]:
-        """The width and the height."""
-        wide, high = self.slots * self.pitch + 6, self.rows * self.pitch + 6
-        if self.is_stacked:
-            return max(wide, self.label_width + 4), high + round(
-                1.15 * self.font
-            ) * self.label_lines
-        if self.heading_width:
-            high += round(1.3 * self.font)
-        return max(wide + self.label_width, self.heading_width), high
-
-    def slot_at(self, row: int, slot: int) -> tuple[float, float]:
-        """Return the center of a slot, relative to that of the tally."""
-        x = (slot + 0.5 - self.slots / 2) * self.pitch
-        y = self.size[1] / 2 - 3 - (self.rows - row - 0.5) * self.pitch
-        return x if self.is_stacked else x + self.label_width / 2, y
-
-    def label_at(self, row: int) -> tuple[float, float]:
-        """Return the center of a row's label or of a stacked line, relative to that of the tally."""
-        if self.is_stacked:
-            return 0, self.heading_center[1] + row * round(1.15 * self.font)
-        return 1 - self.slots * self.pitch / 2, self.slot_at(row, 0)[1]
-
-    @property
-    def heading_center(self) -> tuple[float, float]:
-        """The center of the words above the slots, relative to that of the tally."""
-        return 0, 0.75 * self.font - self.size[1] / 2
 
 
 class TallySign(NamedTuple):

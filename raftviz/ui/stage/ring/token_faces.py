@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import lru_cache
-from itertools import groupby, starmap
+from itertools import groupby
 from math import ceil, inf
 
 from msgspec.structs import replace
@@ -17,11 +17,10 @@ from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.messages import ROUTINE_SHAPES, UNKNOWN_REQUEST
-from raftviz.ui.stage.model.tallies import MOST_NAMED
-from raftviz.ui.stage.ring.lanes import Lane, free_stretch, lane_of, token_font, tokens_have_words
-from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.lanes import free_stretch, lane_of, tokens_have_words
+from raftviz.ui.stage.ring.layout_types import RingLayout, token_font
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageMark, TokenTile
-from raftviz.ui.stage.ring.tally_layout import tally_room
+from raftviz.ui.stage.ring.tally_places import tally_room
 
 MARK = 0.95
 """The width of a mark such as ✓, in text sizes."""
@@ -136,10 +135,7 @@ def message_look(
     tag = short_terms(term_words) if has_tag and not is_cut else ""
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
-        leader = link[0] if face.is_request else link[1]
-        return MessageLook(
-            *link, shape, lane, face, is_cut, words, _dot_stretch(plan, lane, face, leader)
-        )
+        return MessageLook(*link, shape, lane, face, is_cut, words)
     # On another side, the token would seem to have crossed the partition.
     area = plan.side_of(link[0]) if is_cut and plan.are_apart(*link) else None
     barred: tuple[Box, ...] = ()
@@ -157,16 +153,6 @@ def message_look(
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch)
-
-
-def _dot_stretch(
-    plan: RingLayout, lane: Lane, dot: MessageFace, leader: int
-) -> tuple[float, float]:
-    """Return the part of its lane that a heartbeat uses. On the leader's tally, it would look like a slot."""
-    room = tally_room(plan, leader, Counted.COPIES) if len(plan.servers) <= MOST_NAMED else None
-    if room and any(starmap(room.contains, lane.points(16))):
-        return free_stretch(plan, lane, dot.half_w, dot.half_h, (room,), None)
-    return 0.0, 1.0
 
 
 def _expected_tallies(

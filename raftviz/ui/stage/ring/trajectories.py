@@ -65,7 +65,8 @@ class TrajectoryPlanner:
 def _resting_ways(
     plan: RingLayout, traffic: RestingTraffic, search: CourseSearch
 ) -> tuple[Way, ...]:
-    tallies = tuple([sign.box for sign in tally_signs(plan, traffic.tallies, traffic.servers)])
+    signs = tally_signs(plan, traffic.tallies, traffic.servers, traffic.clients)
+    tallies = tuple([sign.box for sign in signs])
     ways = [way_of(plan, message, tallies) for message in traffic.messages]
     resting = tuple([replace(way, progress=way.part(traffic.time_us), rate=0.0) for way in ways])
     return with_courses(resting, {}, traffic.time_us, search) if plan.has_labels else resting

@@ -28,6 +28,7 @@ from raftviz.ui.stage.ring.message_data import (
     Way,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+from raftviz.ui.stage.ring.tally_forms import TallyForm
 from raftviz.ui.stage.ring.token_faces import token_face, with_badges
 
 WIDTH, HEIGHT = 116.0, 52.0
@@ -62,7 +63,7 @@ def _with_role(role: ClusterRole) -> ClusterPicture:
 
 def _tally() -> ClusterPicture:
     tally = Tally(3, "votes", (TallyRow("votes", ("S3",), 1),))
-    form = symbols.TallyForm(_FONT, 1, 2, 44, has_names=True)
+    form = TallyForm(_FONT, 1, 2, 44, has_names=True)
     wide, high = form.size
     sign = symbols.TallySign(tally, form, Box.around(_X, _Y, wide / 2, high / 2), 2)
     return _cluster(tallies=(sign,))

@@ -25,7 +25,7 @@ from raftviz.ui.stage.ring import shapes, signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.scene import still_parts
-from raftviz.ui.stage.ring.tally_layout import tally_signs
+from raftviz.ui.stage.ring.tally_layout import tally_signs, waiting_links
 from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
 from raftviz.ui.teaching.share.drawings import Table, Track
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
@@ -78,7 +78,8 @@ class DiagramTracks:
             inputs = state.setting, state.sides, state.servers, state.stripes, state.clients
             if self._plan is None or inputs != self._inputs:
                 self._inputs, self._plan = inputs, self._note_layers(count, state)
-            tallies = self._plan, state.tallies, state.servers if state.tallies else ()
+            around = (state.servers, waiting_links(state.clients)) if state.tallies else ()
+            tallies = self._plan, state.tallies, around
             self._note("tallies", count, tallies, self._tallies, state)
             if cluster.hosts is not self._hosts:
                 self._note_timers(count, state)
@@ -97,7 +98,9 @@ class DiagramTracks:
             return None
         plan = signs.layout_of(ring_occupants(state), self._size, self._text_scale)
         self.kinds.add("groups")
-        sign = groups_sign(plan, subject.argument, tally_signs(plan, state.tallies, state.servers))
+        sign = groups_sign(
+            plan, subject.argument, tally_signs(plan, state.tallies, state.servers, state.clients)
+        )
         return self._symbols.spot(shapes.groups(sign, plan))
 
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
@@ -155,7 +158,7 @@ class DiagramTracks:
             yield client.id, spot(shapes.client(sign)), spot(shapes.outline(sign))
 
     def _tallies(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        if tallies := tally_signs(plan, state.tallies, state.servers):
+        if tallies := tally_signs(plan, state.tallies, state.servers, state.clients):
             self.kinds.add("tally")
         return map(self._symbols.spot, shapes.tallies(tallies))
 

@@ -64,7 +64,9 @@ class MessageTracks:
         if not flying:
             return None
         plan = flying[0][1]
-        taken = [tally.box for tally in tally_signs(plan, state.tallies, state.servers)]
+        taken = [
+            tally.box for tally in tally_signs(plan, state.tallies, state.servers, state.clients)
+        ]
         sign = fields_sign(plan, signs, subject.messages, taken)
         return sign and self._symbols.spot(shapes.fields(sign))
 

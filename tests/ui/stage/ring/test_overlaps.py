@@ -1,5 +1,10 @@
 """The symbols and words on the ring keep clear of each other."""
 
+from functools import lru_cache
+from itertools import permutations, product, starmap
+from math import hypot
+from types import SimpleNamespace
+
 import attrs
 import pytest
 
@@ -8,20 +13,85 @@ from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.sentences import say
+from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.model.tallies import Tally, TallyRow
 from raftviz.ui.stage.ring.frames import cluster_picture
+from raftviz.ui.stage.ring.lanes import lane_of
+from raftviz.ui.stage.ring.layout import layout
+from raftviz.ui.stage.ring.tally_layout import tally_signs
+from raftviz.ui.stage.ring.tally_places import tally_room
 from tests.core.sim.whiteboards import board
+from tests.core.sim.worlds import played
 from tests.ui.stage.ring.overlaps import overlaps, pauses
+from tests.ui.worlds import now, step_until
 
-RING = 382, 551
-"""The size of the ring in a window of 1366×768."""
+RING, SMALL_RING = (382, 551), (234, 455)
+"""The sizes of the ring in windows of 1366×768 and 1024×700."""
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("seed", [1, 3])
-def test_in_the_pauses_of_a_long_run_only_lines_pass_behind_tallies(seed):
+def test_in_the_pauses_of_a_long_run_nothing_overlaps(seed):
     rings = (cluster_picture(still_frame(moment), RING) for moment in pauses(seed, 30))
-    assert {kind for ring in rings for kind in overlaps(ring)} <= {"tally on line"}
+    assert {kind for ring in rings for kind in overlaps(ring)} == set()
+
+
+def lanes_below_tally(plan, tally, client=None):
+    """Return the ends of each lane that passes behind a tally, which must have a place."""
+    servers = [SimpleNamespace(term=1)] * len(plan.servers)
+    (sign,) = tally_signs(plan, (tally,), servers, (client,) if client else ())
+    links = permutations((client.id, client.contact) if client else plan.servers, 2)
+    return [ends for ends in links if any(starmap(sign.box.contains, _points(plan, ends)))]
+
+
+@lru_cache(maxsize=128)
+def _points(plan, ends):
+    return lane_of(plan, *ends).points(48)
+
+
+def tally_of(server, count, labels=("votes",)):
+    return Tally(server, "#7", tuple(TallyRow(label, ("S1",), count // 2) for label in labels))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("size", "scale"), [(RING, 1), (RING, 1.5), (SMALL_RING, 1), ((396, 300), 1), ((590, 800), 1)]
+)
+@pytest.mark.parametrize("count", range(3, 10))
+def test_no_tally_lies_on_a_lane_between_servers(count, size, scale):
+    servers = tuple(range(1, count + 1))
+    for groups in (), (servers[:2], servers[2:]):
+        plan = layout(size, servers, (), scale, groups)
+        for server, labels in product(servers, [["votes"], ["still leader?"], ["old", "new"]]):
+            assert lanes_below_tally(plan, tally_of(server, count, labels)) == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("size", [RING, SMALL_RING])
+@pytest.mark.parametrize("count", [3, 5, 6, 9])
+def test_no_tally_lies_on_a_lane_of_a_waiting_client(count, size):
+    servers, clients = tuple(range(1, count + 1)), (-1, -2, -3)
+    plan = layout(size, servers, clients, groups=(servers[:2], servers[2:]))
+    for address, contact, server in product(clients, servers, servers):
+        client = ClientState(address, "Ann", asked=f"S{contact}", contact=contact)
+        assert lanes_below_tally(plan, tally_of(server, count), client) == []
+
+
+@pytest.mark.parametrize("server", [1, 2, 3])
+def test_tokens_start_outside_the_outline_of_their_sender(server):
+    world = step_until(played(f"cluster 5\ntimeout S{server}").world, lambda it: it.flights)
+    ring = cluster_picture(still_frame(now(world)), RING)
+    gaps = [hypot(*token.box.distances(*ring.plan.center(server))) for token in ring.tokens]
+    assert min(gaps) > ring.plan.reach + 1
+
+
+def test_the_lanes_of_clients_bend_around_the_tally_of_their_server():
+    plan = layout(RING, (1, 2, 3, 4, 5), (-1, -2, -3))
+    for client, server in product(plan.clients, plan.servers):
+        room = tally_room(plan, server)
+        for ends in permutations((client, server)):
+            assert not any(starmap(room.contains, _points(plan, ends))), ends
 
 
 @pytest.mark.parametrize(("asked", "is_drawn"), [(set(), False), ({"majorities"}, True)])
