@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, ClientRefusal, NoEffect, Target
 from raftviz.core.sim.actions.moves import check_running
-from raftviz.core.sim.actions.targets import leader_of, resolve
+from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Woke
@@ -57,14 +57,9 @@ class Request(Action):
             self._receiver_of_move(scene)
 
     def _receiver_of_move(self, scene: ActionContext) -> int:
-        """Return the server that is asked on the whiteboard, where no client searches for the leader.
-
-        If the cluster has no leader, a client that waits can ask any running server, which rejects it.
-        """
+        """Return the server that is asked on the whiteboard, where no client searches for the leader."""
         host = scene.hosts[resolve(scene, self.target or "leader")]
         check_running(host)
-        if self.waits and leader_of(scene.hosts) is None:
-            return host.id
         if host.server.leader_id != host.id and not host.server.replica.is_read(self.command):
             raise NoEffect(f"{name(host.id)} is not a leader, and only a leader stores commands")
         return host.id

@@ -76,9 +76,14 @@ def test_with_two_leaders_the_user_chooses(cut_off):
     assert (operation.asked, operation.waits) == (1, True)
 
 
-@pytest.mark.parametrize("create", [Session.of_settings, Session.of_whiteboard])
-def test_without_a_leader_a_running_server_rejects_the_passenger(shared_window, create):
-    person = shared_window.open(play(create(FIRST_CLUSTER), "crash S1"))
+def test_without_a_leader_the_whiteboard_refuses_the_move(shared_window):
+    person = shared_window.open(Session.of_whiteboard(FIRST_CLUSTER))
+    person.press("C")
+    assert ("leader" in person.status, person.state.clients) == (True, {})
+
+
+def test_without_a_leader_a_running_server_rejects_the_passenger(shared_window):
+    person = shared_window.open(play(Session.of_settings(FIRST_CLUSTER), "crash S1"))
     person.press("C")
     run(person)
     client = person.state.clients[-1]
