@@ -283,6 +283,8 @@ class RulePhrases:
             for verb, other_log in (("deletes", log), ("appends", result))
             if first <= other_log.last_index
         ]
+        if len(changes) > 1 and (old := log.term_at(first)) != (new := result.term_at(first)):
+            return StepPhrase(f"its #{first} has term {old}, not {new}", effect=", ".join(changes))
         known = f"already has {_entries(entries[0].index, entries[-1].index)}"
         return StepPhrase(", ".join(changes) or known)
 

@@ -49,6 +49,8 @@ class ViewUpdater(QObject):
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""
         window, session = self._window, self._controller.session
+        if session.has_passed_events:  # A user who steps needs the whole caption.
+            self._mode_hint.hide_paused()
         if self._compare.showing and session.spoilers.secrecy.hides_cluster:
             self._compare.toggle()  # A comparison shows more than the deciding server knows.
         if self._compare.showing:
