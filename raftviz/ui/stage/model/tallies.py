@@ -64,6 +64,11 @@ class Tally(NamedTuple):
         return f"{self.label} {SO_FAR}" if self.hides_need else self.label
 
     @property
+    def needs_names(self) -> bool:
+        """Whether dots would tell too little: without empty slots, or if a voter can fill two."""
+        return self.hides_need or self.counts_repeats
+
+    @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
         return f"{self.title} confirmed by" if self.entry_index else self.title

@@ -87,9 +87,8 @@ def tally_forms(plan: RingLayout, tally: Tally) -> Iterator[TallyForm]:
         )
     if plan.has_labels and len(plan.servers) <= MOST_NAMED:
         are_short = all(text_width(name, font) < form.pitch for row in rows for name in row.names)
-        # Without empty slots, or if a voter can fill two, dots would tell too little.
         has_room = slots * form.pitch <= min(_spacing(plan) - 2 * plan.reach, 0.27 * plan.width)
-        if are_short and (has_room or tally.hides_need or tally.counts_repeats):
+        if are_short and (has_room or tally.needs_names):
             yield form
         yield form._replace(has_names=False)
         if form.heading_width and not tally.hides_need:

@@ -60,7 +60,11 @@ def _best_place(
     """Return the first place off all lanes. If the clients leave none, their lanes pass behind the tally."""
     crossed = None
     for place in tally_places(plan, tally):
-        if any(map(place.box.touches, taken)) or _is_on_lane(plan, tally.server, place.box):
+        if any(map(place.box.touches, taken)):
+            continue
+        if place.is_tight:
+            return crossed or place
+        if _is_on_lane(plan, tally.server, place.box):
             continue
         if not _is_crossed(place.box, client_lanes):
             return place

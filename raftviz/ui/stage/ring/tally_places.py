@@ -5,7 +5,7 @@ These places do not depend on the lanes. The best one is the *room* of a server,
 
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import product
+from itertools import product, starmap
 from math import atan2, dist, hypot, inf
 from typing import NamedTuple
 
@@ -26,9 +26,6 @@ _COVERING_COST = 20
 _DISTANCES = 0, 0.6, 1.2, 2
 """How far a tally can move away from its disc, in text sizes."""
 
-_FARTHEST = 2.8
-"""A tally that says “so far” cannot shrink to bare dots, so it can move farther."""
-
 _LANE_GAP, _LEAST_GAP = 9, 3
 """The wanted and the least distance in pixels from the ring. Lanes that must bend far crowd each other."""
 
@@ -37,11 +34,12 @@ _SMALL_DOTS = 9, 7
 
 
 class TallyPlace(NamedTuple):
-    """A possible place of a tally, and its form there."""
+    """A possible place of a tally, and its form there. A place that ``is_tight`` may lie on a lane."""
 
     cost: float
     form: TallyForm
     box: Box
+    is_tight: bool = False
 
 
 @lru_cache(maxsize=512)
@@ -52,11 +50,11 @@ def tally_room(plan: RingLayout, server: int, what: Counted = Counted.COPIES) ->
 
 
 def tally_places(plan: RingLayout, tally: Tally) -> Iterator[TallyPlace]:
-    """Yield the places of a tally, the best first. Only to keep its label does a tally cover a tear."""
+    """Yield the places of a tally, the best first. Only to keep its words does a tally cover a tear."""
     forms, torn = [*tally_forms(plan, tally)], []
     for form in forms:
         for place in _with_label(plan, tally, form) if form.label_width else ():
-            if _is_torn(plan, tally.server, place.box):
+            if not tally.needs_names and _is_torn(plan, tally.server, place.box):
                 torn.append(place)
             else:
                 yield place
@@ -71,8 +69,24 @@ def _with_label(plan: RingLayout, tally: Tally, form: TallyForm) -> Iterator[Tal
     if tally.hides_need and form.rows == 1:  # In a narrow ring, “so far” needs its own line.
         wide = max(text_width(line, form.font, bold=True) for line in (tally.label, SO_FAR))
         forms.add(form._replace(label_width=round(wide), is_stacked=True, label_lines=2))
-    for away in (*_DISTANCES, _FARTHEST) if tally.hides_need else _DISTANCES:
+    for away in _DISTANCES:
         yield from _beside_disc(plan, tally.server, away * form.font, *sorted(forms))
+    if tally.needs_names:  # A question can depend on the names, so they matter more than a lane.
+        yield from _tight_places(plan, tally.server, *sorted(forms))
+
+
+@lru_cache(maxsize=64)
+def _tight_places(plan: RingLayout, server: int, *forms: TallyForm) -> list[TallyPlace]:
+    """Return all free places at a disc. Those that reach least into the ring come first."""
+    edges, places = _edges(plan, server), []
+    points = [edge.at(step / 16) for edge in edges for step in range(17)]
+    for form, away in product(forms, _DISTANCES):
+        for box in plan.around_disc(server, *form.size, away * form.font):
+            if plan.is_free(box) and not box.touches(plan.client_row):
+                covered = sum(starmap(box.grown(_LEAST_GAP, _LEAST_GAP).contains, points))
+                cost = covered + away + _position_cost(plan, server, box)
+                places.append(TallyPlace(cost, form, box, is_tight=True))
+    return sorted(places)
 
 
 @lru_cache(maxsize=1024)

@@ -119,6 +119,13 @@ def test_in_a_narrow_ring_the_words_so_far_get_their_own_line():
     assert [shape.key[1] for shape, _, _ in shapes.tallies([sign])][1:] == ["votes", "so far"]
 
 
+@pytest.mark.parametrize("server", ["S2", "S5"])
+def test_in_a_narrow_ring_a_question_names_the_voters_of_a_server_at_the_side(server):
+    moment = now(run_of(f"cluster 5; whiteboard on; elect {server} with S4"))
+    (sign,) = ring_at(attrs.evolve(moment, secrecy=OPEN_QUESTION), (205.0, 535.0)).tallies
+    assert sign.form.has_names
+
+
 def test_a_question_shows_who_has_agreed_but_no_empty_slots():
     assert words_after(ASKS, secrecy=OPEN_QUESTION) == ["“votes so far”: S1, S2"]
 
