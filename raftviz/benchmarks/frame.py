@@ -1,6 +1,7 @@
-"""Measure how long the stage and the whole window take to paint a frame."""
+"""Measure how long the stage and the whole window take to paint a frame, and to show a step."""
 
 import gc
+import time
 import tracemalloc
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
@@ -13,6 +14,8 @@ from PySide6.QtWidgets import QApplication, QWidget
 from raftviz.benchmarks.baseline_sprites import BareSprites
 from raftviz.benchmarks.workload import REFERENCE, Figures, percentiles, seconds
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.actions.types import Crash, Request, Restart
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms
@@ -40,6 +43,10 @@ _LEFT_ALONE_S = 600
 """The benchmark measures the window at the start and again after this simulated time, in seconds.
 """
 
+_STEPPED = attrs.evolve(REFERENCE, servers=9, requests_us=0)
+_MOST_PRESSES = 100
+"""After this number of presses, the next action follows, even if the cluster is not quiet."""
+
 
 def measure() -> Figures:
     """Measure how many ms it takes to paint a frame of the stage, and of the whole window."""
@@ -48,7 +55,7 @@ def measure() -> Figures:
         f"{servers}x{messages}": _stage(busy_world(servers, messages))
         for servers, messages in ((5, 30), (9, 200), (50, 5000))
     }
-    figures["window"] = _whole_window()
+    figures["window"] = {**_whole_window(), "press": measure_presses()}
     qt.processEvents()
     return figures
 
@@ -218,6 +225,43 @@ def _play_until(controller: SessionController, clock: _Clock, until_s: int) -> N
     controller.pause()
 
 
+def measure_presses(rounds: int = 10) -> Figures:
+    """Measure the processor time from a press of *Step forward* until the window has painted the result.
+
+    In each round, the leader of nine servers receives a command, crashes and restarts.
+    """
+    controller = SessionController(Session.of_settings(_STEPPED), clock=_Clock())
+    window = MainWindow(controller)
+    window.resize(_SIZE)
+    window.show()
+    _press_until_quiet(controller)  # The first election fills the caches.
+    took: list[float] = []
+    for number in range(rounds):
+        leader = leader_of(controller.session.moment.state.hosts)
+        assert leader is not None
+        for action in (Request(f"x={number}", leader.id), Crash(leader.id), Restart(leader.id)):
+            controller.dispatch(action)
+            QApplication.processEvents()
+            took += _press_until_quiet(controller)
+    _close(window)
+    return {"presses": len(took), **percentiles(took)}
+
+
+def _press_until_quiet(controller: SessionController) -> list[float]:
+    """Return the seconds for each press, including the last one, which finds no more news."""
+
+    def press() -> None:
+        controller.step_whole()
+        QApplication.processEvents()
+
+    took: list[float] = []
+    count = -1
+    while count < controller.session.count and len(took) < _MOST_PRESSES:
+        count = controller.session.count
+        took.append(seconds(press, time.process_time))
+    return took
+
+
 def lines(frames: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     *stages, (_, window) = frames.items()
@@ -242,3 +286,7 @@ def lines(frames: Figures) -> Iterator[str]:
         f"  memory of the window: {first:,.0f} bytes per event after 1 minute, {last:,.0f} bytes "
         "after 10 minutes"
     )
+    yield (
+        "“Step forward” with {servers} servers: median {p50_ms:.1f} ms of processor time, "
+        "99th percentile {p99_ms:.1f} ms"
+    ).format(servers=_STEPPED.servers, **window["press"])
