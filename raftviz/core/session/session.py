@@ -316,6 +316,7 @@ class Session(HistoryCursor):
         self.finish_move()
         # The last events of the switch only note timers, so the sentence tells the switch itself.
         self._stepped_to = None if isinstance(act, Whiteboard) else self.cursor
+        self.has_passed_events = False
         self._add_edit(shown_statement(resolved, self.history.naming_in(self.branch)), before)
         return record
 
