@@ -6,6 +6,7 @@ response are folded into its outcome, unless it is the last command or a server 
 A retry is not folded if it has put the command into a log again.
 A term has one line for its split vote, which moves if a candidate counts a further vote.
 In a real cluster, all commands count as background traffic.
+Where a step shows a wave, the lines of a wave are joined, and granted votes have a line, too.
 """
 
 from bisect import bisect_left
@@ -17,14 +18,21 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
-from raftviz.core.explain.action_text import act_sentence
-from raftviz.core.explain.facts import fact_sentence, is_told
-from raftviz.core.explain.milestone_text import milestone_words
-from raftviz.core.explain.outcomes import event_headline, headline
-from raftviz.core.session.milestone_index import Milestones, moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
+from raftviz.core.explain.chronicle_lines import (
+    ChronicleLine,
+    WaveLines,
+    hides_step_down,
+    milestone_line,
+)
+from raftviz.core.explain.facts import is_told
+from raftviz.core.session.milestone_index import Milestones
+from raftviz.core.session.milestones import (
+    Milestone,
+    MilestoneKind,
+    Weight,
+    covered_milestones,
+)
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
@@ -32,7 +40,8 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.log import Command
-from raftviz.raft.sentences import Phrase, Text, as_phrase, say
+from raftviz.raft.reasons import GRANT_VOTE
+from raftviz.raft.sentences import Text, say
 from raftviz.system.plurals import counted
 
 MOST_LINES = 150
@@ -69,35 +78,6 @@ _ON_THE_WAY = frozenset(
 )
 
 
-@attrs.frozen
-class ChronicleLine:
-    """A line of the chronicle. It leads to the event ``number``. A heading leads to the start of its term."""
-
-    phrase: Phrase = attrs.field(converter=as_phrase)
-    number: int
-    time_us: int
-    term: int
-    note: str = ""
-    """A remark below the text, such as the time without a leader."""
-    is_heading: bool = False
-    is_violation: bool = False
-    stands_for_earlier: bool = False
-    """Whether this first line replaces all earlier lines."""
-    is_result: bool = False
-    """Whether the line tells a win, a commit, a deletion or a violation."""
-    weight: Weight = Weight.STEP
-    """Among the lines of one event, the heaviest comes last, because the others have led to it."""
-    fold: Hashable = None
-    """The key with which ``Chronicle.lines`` unfolds the lines that this line stands for."""
-    folded: int = 0
-    """The number of these lines. It is negative while they are unfolded."""
-
-    @property
-    def text(self) -> str:
-        """The text of the line."""
-        return str(self.phrase)
-
-
 @attrs.define(eq=False)
 class _Chapter:
     """One or more terms, with the event in which each of them began."""
@@ -120,8 +100,11 @@ class _Item:
 class Chronicle:
     """The chronicle of a branch. It reads each milestone once."""
 
-    def __init__(self, milestones: Milestones, branch: Branch) -> None:
-        self.milestones, self.branch = milestones, branch
+    def __init__(
+        self, milestones: Milestones, branch: Branch, *, tells_waves: bool = False
+    ) -> None:
+        self.milestones, self.branch, self.tells_waves = milestones, branch, tells_waves
+        self._waves = WaveLines(milestones)
         self._read = 0
         self._numbers: list[int] = []
         """The events of the milestones that have been read."""
@@ -150,7 +133,7 @@ class Chronicle:
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
-        self._texts: dict[tuple[int, MilestoneKind, bool, bool], Text] = {}
+        self._lines: dict[Hashable, ChronicleLine] = {}
 
     def lines(
         self, moment: Moment, unfolded: Collection[Hashable] = (), most: int = MOST_LINES
@@ -161,11 +144,16 @@ class Chronicle:
             for milestone in self.milestones.between(self.branch, self._read, count):
                 record = self.branch[milestone.number]
                 self._numbers.append(milestone.number)
+                if self.tells_waves and hides_step_down(milestone, record):
+                    self._add(
+                        Milestone(milestone.number, MilestoneKind.STEP_DOWN, Weight.RESULT), record
+                    )
                 for listed in (*covered_milestones(milestone, self.branch), milestone):
                     self._add(listed, record)
                 self._recount(milestone, record)
             self._read = count
-        key = bisect_left(self._numbers, count), moment.secrecy, frozenset(unfolded), most
+        arrivals = self._waves.late_arrivals(moment) if self.tells_waves else 0
+        key = bisect_left(self._numbers, count), arrivals, moment.secrecy, frozenset(unfolded), most
         chronicle = self._written.pop(key, None) or self._write(moment, unfolded, most)
         self._written = dict([*self._written.items()][-1:]) | {key: chronicle}
         return chronicle
@@ -191,7 +179,7 @@ class Chronicle:
                 chapter = own
                 chronicle.append(self._heading(own, moment.count))
             chronicle.append(line)
-        return chronicle
+        return self._waves.joined(chronicle, moment) if self.tells_waves else chronicle
 
     def _listed(
         self, moment: Moment, unfolded: Collection[Hashable]
@@ -212,7 +200,7 @@ class Chronicle:
                 continue
             last = bisect_left(item.milestones, moment.count, key=lambda one: one.number) - 1
             fold = request if item is outcome else (first.number, first.kind)
-            folded = last + (len(steps) if item is outcome else 0)
+            folded = last + (self._count_lines(steps, moment) if item is outcome else 0)
             line = self._line(item, last, moment)
             if folded:
                 sign = -1 if fold in unfolded else 1
@@ -220,6 +208,13 @@ class Chronicle:
             yield item.chapter, line
             for earlier in reversed(range(last if fold in unfolded else 0)):
                 yield item.chapter, self._line(item, earlier, moment)
+
+    def _count_lines(self, items: list[_Item], moment: Moment) -> int:
+        if not self.tells_waves:
+            return len(items)
+        firsts = [item.milestones[0] for item in items]
+        waves = ((first, self._waves.wave(first.number, first.kind, moment)) for first in firsts)
+        return len({wave.numbers[0] if wave else first.number for first, wave in waves})
 
     def _without_old_counts(self, item: _Item, count: int) -> _Item:
         """If an item tells split votes, keep only those whose numbers still hold after ``count`` events."""
@@ -283,7 +278,9 @@ class Chronicle:
         if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
             note = self._follow_leaders(record)
         repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
-        if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
+        lists_votes = self.tells_waves and len(self._chapter.terms) == 1
+        is_unlisted = kind in _UNLISTED and not (lists_votes and record.has(GRANT_VOTE))
+        if is_unlisted or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
         self._list(milestone, record, note)
 
@@ -327,7 +324,9 @@ class Chronicle:
             return kind, number
         moment = Moment(self.milestones.history, self.branch, number + 1, record.time_us)
         request = milestone.request if kind is MilestoneKind.RETRY else None
-        return kind, request, str(self._text(milestone, moment))
+        # The refusals of one wave are no repetitions.
+        voter = record.part if self.tells_waves and kind is MilestoneKind.LOG_BEHIND else None
+        return kind, request, voter, str(self._text(milestone, moment))
 
     def _follow_deletions(self, milestone: Milestone) -> None:
         for entry in milestone.entries if milestone.kind is MilestoneKind.OVERWRITE else ():
@@ -371,6 +370,10 @@ class Chronicle:
 
     def _line(self, item: _Item, at: int, moment: Moment) -> ChronicleLine:
         milestone, total, note = item.milestones[at], item.totals[at], item.note
+        hidden = moment.secrecy.hides_conclusions, moment.secrecy.hides_explanations
+        key = milestone.number, milestone.kind, total, hidden
+        if line := self._lines.get(key):
+            return line
         if milestone.weight is Weight.BACKGROUND:
             text: Text = say(
                 "{count} {verb} <committed>.",
@@ -378,20 +381,12 @@ class Chronicle:
                 verb="was" if total == 1 else "were",
             )
         else:
-            key = (
-                milestone.number,
-                milestone.kind,
-                moment.secrecy.hides_conclusions,
-                moment.secrecy.hides_explanations,
-            )
-            text = self._texts.get(key) or self._texts.setdefault(
-                key, self._text(milestone, moment)
-            )
+            text = self._text(milestone, moment)
             note = f"{total:,} times" if total > 1 else note
         number, is_violation = milestone.number, milestone.weight is Weight.VIOLATION
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         is_result = milestone.kind in _RESULTS
-        return ChronicleLine(
+        line = ChronicleLine(
             text,
             number,
             time_us,
@@ -400,27 +395,13 @@ class Chronicle:
             is_violation=is_violation,
             is_result=is_result,
             weight=milestone.weight,
+            kind=milestone.kind,
         )
+        if milestone.weight is not Weight.BACKGROUND:  # Its total changes with each command.
+            self._lines[key] = line
+        return line
 
     def _text(self, milestone: Milestone, moment: Moment) -> Text:
-        record, naming = self.branch[milestone.number], moment.naming
-        after, event = record.after, record.event
-        if moment.secrecy.hides_explanations:
-            return fact_sentence(record, milestone, moment)
-        if milestone.kind is MilestoneKind.VIOLATION:
-            violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
-            sentences = dict.fromkeys(
-                f"{violation.heading}."
-                if violation.is_difference
-                else f"{violation.property.title} was violated."
-                for violation in violations
-                if violation.event == milestone.number
-            )
-            return " ".join(sentences)
-        if line := milestone_words(milestone, moment).sentence:
-            return line
-        if milestone.kind is not MilestoneKind.ACTION:
-            return event_headline(moment_after(moment, milestone.number + 1)).phrase
-        if isinstance(event, Acted) and not (isinstance(after, Host) or record.has(DECIDED)):
-            return act_sentence(event, record.part, naming=naming)
-        return headline(record, naming).phrase
+        return milestone_line(
+            milestone, moment, self.milestones.checker, tells_waves=self.tells_waves
+        )

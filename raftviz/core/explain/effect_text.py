@@ -286,11 +286,8 @@ class EffectText:
     def _win(self) -> Phrase:
         if (count := self._votes) is None:
             return self._say("{me} became the <leader>[ of <term> {term}].")
-        return self._say(
-            "{me} won[ <term> {term}] with {count} of {votes}.",
-            count=len(count.agreed),
-            votes=needing("roles", counted(len(count.voters), "vote")),
-        )
+        votes = needing("roles", counted(len(count.agreed), "vote"))
+        return self._say("{me} won[ <term> {term}] with {votes}.", votes=votes)
 
     @property
     def _event_moment(self) -> Moment:

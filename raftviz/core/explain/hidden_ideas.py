@@ -15,7 +15,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
 
 if TYPE_CHECKING:
-    from raftviz.core.explain.chronicle import ChronicleLine
+    from raftviz.core.explain.chronicle_lines import ChronicleLine
     from raftviz.core.explain.pages.page import ExplanationPage, PageLink
 
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})

@@ -17,7 +17,9 @@ _WRAPPED = Qt.TextFlag.TextWordWrap
 _BAR, _GAP, _PADDING = 3, 8, 3
 """In pixels: the width of a term's bar, the space between columns or terms, and above and below a text."""
 
-_INSIDE = frozenset({Kind.REASON, Kind.HEADING, Kind.CAUSE, Kind.EFFECT, Kind.MORE})
+_INSIDE = frozenset(
+    {Kind.WAVE_EVENT, Kind.REASON, Kind.HEADING, Kind.CAUSE, Kind.EFFECT, Kind.MORE}
+)
 """The rows of an open explanation."""
 
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
@@ -162,7 +164,7 @@ class HistoryList(QListWidget):
 
     def show_rows(self, rows: list[Row], count: int, told: int, open_row: int) -> None:
         """Show these rows after ``count`` events, and mark the last line among the first ``told`` events."""
-        past = [at for at, row in enumerate(rows) if row.is_line and row.number < count]
+        past = [at for at, row in enumerate(rows) if row.is_line and row.number < max(count, told)]
         present = next((at for at in reversed(past) if rows[at].number < told), -1)
         old, current = self.rows, self.current
         if (last_past := max(past, default=-1)) != self.last_past_row:
@@ -186,14 +188,22 @@ class HistoryList(QListWidget):
         self._explanation.setVisible(reason >= 0)
         self.viewport().update()
         if is_opened:
-            self.setCurrentRow(reason)
-            top = self.item(open_row if open_row >= 0 else reason)
-            self.scrollToItem(top, QListWidget.ScrollHint.PositionAtTop)
+            self._scroll_to_explanation()
         elif follows:
             self.setCurrentRow(present)
             self.scrollToItem(self.item(present))
         elif current in rows:
             self.setCurrentRow(rows.index(current))
+
+    def _scroll_to_explanation(self) -> None:
+        """Show the open line at the top, unless the events of its wave would hide the explanation."""
+        reason = self._reason_row
+        self.setCurrentRow(reason)
+        top = self.item(self.open_row if self.open_row >= 0 else reason)
+        self.scrollToItem(top, QListWidget.ScrollHint.PositionAtTop)
+        is_hidden = self.visualItemRect(self.item(reason)).center().y() > self.viewport().height()
+        if is_hidden and self.rows[reason - 1].kind is Kind.WAVE_EVENT:
+            self.scrollToItem(self.item(reason), QListWidget.ScrollHint.PositionAtCenter)
 
     def _name_items(self, old: list[Row]) -> None:
         """Give each row an item with its text for screen readers."""

@@ -8,7 +8,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QAction, QContextMenuEvent
 
 from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.chronicle import MOST_LINES, Chronicle, ChronicleLine
+from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
+from raftviz.core.explain.chronicle_lines import ChronicleLine
 from raftviz.core.explain.hidden_ideas import shown_chronicle
 from raftviz.core.explain.outcomes import explained_count
 from raftviz.core.reference.panel_titles import PanelId, panel_title
@@ -19,6 +20,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.session.waves import Wave, wave_at
 from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -31,7 +33,17 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.history.branch_controller import BranchController
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.list import HistoryList
-from raftviz.ui.panels.history.rows import Kind, Row, history_rows, mark_rows, move_rows, with_news
+from raftviz.ui.panels.history.rows import (
+    Kind,
+    Row,
+    explained_event,
+    history_rows,
+    line_of,
+    mark_rows,
+    move_rows,
+    wave_rows,
+    with_news,
+)
 from raftviz.ui.stage.caption.widget import Caption
 
 EMPTY = "Nothing has happened yet. Press Space to play. Elections, writes and failures then appear here."
@@ -219,8 +231,18 @@ class HistoryView(View):
         chronicle, moment, branch = self._chronicle, session.moment, session.branch
         if chronicle is None or chronicle.milestones is not session.milestones:
             chronicle, self._reached = None, {}
-        if chronicle is None or chronicle.branch is not branch:
-            chronicle = self._chronicle = Chronicle(session.milestones, branch)
+        # The lines of the clock stay the same while the whiteboard is displayed.
+        has_author = session.staging.is_lesson or session.staging.is_slide
+        tells_waves = not has_author if session.is_on_whiteboard else session.tells_waves
+        tells_waves = tells_waves and not moment.secrecy.hides_explanations
+        if (
+            chronicle is None
+            or chronicle.branch is not branch
+            or chronicle.tells_waves != tells_waves
+        ):
+            chronicle = self._chronicle = Chronicle(
+                session.milestones, branch, tells_waves=tells_waves
+            )
             self._unfolded, self._most = set(), MOST_LINES
         reached = self._reached[branch] = max(self._reached.get(branch, 0), moment.count)
         lines = None
@@ -231,6 +253,18 @@ class HistoryView(View):
                     break
         return lines and shown_chronicle(lines, moment)
 
+    def _wave(self, number: int) -> Wave | None:
+        """Return the wave of an event, as far as the user has seen it."""
+        session = self._controller.session
+        if not (self._chronicle and self._chronicle.tells_waves and number < len(session.branch)):
+            return None
+        moment = moment_after(session.moment, number + 1)
+        if moment.network.is_whiteboard:
+            return None
+        until = min(self._reached.get(session.branch, 0), session.moment.known_count)
+        violations = session.checker.violations_at(session.branch, until)
+        return wave_at(moment, {violation.event for violation in violations}, until)
+
     def _show_rows(self) -> None:
         """Show the rows, with the explanation below the line of its event, or where this line would be."""
         session = self._controller.session
@@ -238,17 +272,21 @@ class HistoryView(View):
         point = self._caption.point if session.tells_news and not session.playback.playing else None
         told = point.explained if point and self._told is not None else None
         if point and told and told.branch is session.branch and told.count <= count:
-            rows, count = with_news(rows, point), told.count
+            if (marked := line_of(rows, told.count - 1, self._wave(told.count - 1))) >= 0:
+                count = rows[marked].number + 1
+            else:
+                rows, count = with_news(rows, point, session.wave_of(told)), told.count
         if self.explanation.label.accessibleName():
             page = self.explanation.page
             number = count - 1 if page is None else page.event
             at = bisect_right(rows, number, key=lambda row: row.number)
+            wave = self._wave(number) if page and isinstance(page.subject, PickedEvent) else None
             if page is not None:
-                own = (n for n in reversed(range(at)) if _explained_event(rows[n]) == number)
-                open_row = next(own, -1)
+                open_row = line_of(rows, number, wave)
             at = open_row + 1 or at
             term = rows[max(at - 1, 0)].term if rows else 0
-            rows = [*rows[:at], *self.explanation.rows(number, term), *rows[at:]]
+            events = wave_rows(wave, term) if wave and open_row >= 0 else []
+            rows = [*rows[:at], *events, *self.explanation.rows(number, term), *rows[at:]]
         self.empty.setVisible(not rows)
         self.list.setVisible(bool(rows))
         self.list.show_rows(rows, session.count, count, open_row)
@@ -310,8 +348,15 @@ class HistoryView(View):
     def _go(self, row: Row) -> None:
         if row.kind is Kind.MOVE:
             self._go_past_move(self._controller.session.branch, row.number + 1)
+        elif wave := self._wave(row.number):
+            self._controller.travel(partial(self._go_past_wave, wave))
         else:
             self._controller.show_event(row.number)
+
+    def _go_past_wave(self, wave: Wave) -> None:
+        session = self._controller.session
+        session.seek_event(wave.end.count - 1)
+        session.has_passed_events = True
 
     def _go_past_move(self, branch: Branch, count: int) -> None:
         session = self._controller.session
@@ -331,8 +376,8 @@ class HistoryView(View):
 
     def _toggle(self, row: Row) -> None:
         """Open a line, or close it if it is open."""
-        number, at = _explained_event(row), self.list.open_row
-        if at >= 0 and _explained_event(self.list.rows[at]) == number:
+        number, at = explained_event(row), self.list.open_row
+        if at >= 0 and explained_event(self.list.rows[at]) == number:
             self.explanation.shut()
             return
         session = self._controller.session
@@ -345,6 +390,8 @@ class HistoryView(View):
     def _follow_link(self, row: Row) -> None:
         if isinstance(row.target, Branch):
             self._branches.compare_with(row.target)
+        elif row.kind is Kind.WAVE_EVENT:
+            self.look_at(row.target)
         elif row.link:
             self._unfolded ^= {row.target}
             self.show_session(self._controller.session)
@@ -390,10 +437,3 @@ class HistoryView(View):
             at = self.list.currentRow()
         row = self.list.rows[at] if at >= 0 else None
         self._branches.pop_up(self.menu_actions(row), event.globalPos())
-
-
-def _explained_event(row: Row) -> int:
-    """Return the event to whose explanation a row opens, or -1 if the row does not open."""
-    if row.kind is Kind.MOVE and isinstance(row.target, int):
-        return row.target
-    return row.number if row.is_line else -1

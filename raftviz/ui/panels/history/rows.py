@@ -8,11 +8,15 @@ import attrs
 
 from raftviz.core.explain.action_text import act_sentence
 from raftviz.core.explain.branch_titles import action_words, branch_title
-from raftviz.core.explain.chronicle import ChronicleLine
+from raftviz.core.explain.chronicle_lines import ChronicleLine, short_wave_text
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.moves.titles import played_title
+from raftviz.core.explain.outcomes import event_headline
 from raftviz.core.explain.point import StagePoint
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
+from raftviz.core.session.waves import Wave, only_saves
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
@@ -28,6 +32,7 @@ class Kind(Enum):
     EARLIER = auto()
     BOOKMARK = auto()  # the bookmark
     FORK = auto()  # the other branch
+    WAVE_EVENT = auto()  # the event to explain
     REASON = auto()
     HEADING = auto()
     CAUSE = auto()  # what to explain next
@@ -138,8 +143,8 @@ def history_rows(
     return rows
 
 
-def with_news(rows: list[Row], point: StagePoint) -> list[Row]:
-    """Add a line for the event of the caption, if the chronicle omits or folds this event."""
+def with_news(rows: list[Row], point: StagePoint, wave: Wave | None) -> list[Row]:
+    """Add a line for the event or the wave of the caption, if the chronicle omits or folds it."""
     moment, headline = point.explained, point.headline
     if moment is None or moment.last is None or not headline.sentence:
         return rows
@@ -147,15 +152,31 @@ def with_news(rows: list[Row], point: StagePoint) -> list[Row]:
     if any(row.is_line and row.number == number for row in rows):
         return rows
     at = bisect_right(rows, number, key=lambda row: row.number)
+    text = SENTENCE_END.split(headline.sentence)[0]
+    if wave and wave.numbers[1:] and not headline.is_violation:
+        text = shown_text(short_wave_text(wave), moment)
     news = Row(
         Kind.NEWS,
-        SENTENCE_END.split(headline.sentence)[0],
+        text,
         number,
         margin=moment.history.times.number(moment.last.time_us, 0),
         term=rows[at - 1].term if at else 0,
         is_violation=headline.is_violation,
     )
     return [*rows[:at], news, *rows[at:]]
+
+
+def wave_rows(wave: Wave, term: int) -> list[Row]:
+    """Return a row for each event of a wave, if it has several. A disk write belongs to its cause."""
+    rows = []
+    for number in wave.numbers:
+        moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
+        if not (only_saves(record) and record.cause in wave.numbers):
+            text = SENTENCE_END.split(shown_text(event_headline(moment).phrase, moment))[0]
+            rows.append(
+                Row(Kind.WAVE_EVENT, text, number, PickedEvent(number), link="Why?", term=term)
+            )
+    return rows if rows[1:] else []
 
 
 def _event_row(line: ChronicleLine, time: str) -> Row:
@@ -170,3 +191,19 @@ def _event_row(line: ChronicleLine, time: str) -> Row:
         term=line.term,
         is_violation=line.is_violation,
     )
+
+
+def line_of(rows: list[Row], number: int, wave: Wave | None) -> int:
+    """Return the place of the line that tells an event or its wave, or -1."""
+    numbers = {number, *(wave.numbers if wave else ())}
+    places = reversed(range(len(rows)))
+    return next(
+        (at for at in places if rows[at].is_line and explained_event(rows[at]) in numbers), -1
+    )
+
+
+def explained_event(row: Row) -> int:
+    """Return the event to whose explanation a row opens, or -1 if the row does not open."""
+    if row.kind is Kind.MOVE and isinstance(row.target, int):
+        return row.target
+    return row.number if row.is_line else -1

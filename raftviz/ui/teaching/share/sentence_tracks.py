@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 
 import attrs
 
-from raftviz.core.explain.chronicle import Chronicle, ChronicleLine
+from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.chronicle_lines import ChronicleLine
 from raftviz.core.explain.decision_steps import decider_prefix, decision_at, decision_line
 from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.outcomes import (

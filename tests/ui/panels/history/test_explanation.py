@@ -10,6 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.explain.outcomes import moment_headline, silence
 from raftviz.core.explain.pages.navigation import NavigationHistory
+from raftviz.core.explain.point import shown_point
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.selection import (
@@ -341,7 +342,7 @@ class TestWaysToOpen:
         assert told.count < person.session.count
         assert band.accessibleDescription().startswith(moment_headline(told, []).sentence)
         person.press("Alt+Shift+Right")
-        stepped = moment_headline(person.session.moment, [])
+        stepped = shown_point(person.session, person.session.moment).headline
         assert band.accessibleDescription().startswith(stepped.sentence)
 
     @pytest.mark.slow

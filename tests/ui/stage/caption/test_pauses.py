@@ -1,4 +1,4 @@
-"""In free play, the caption, the marked line of *History* and the outlines tell the same event."""
+"""In free play, the caption, the marked line of *History* and the outlines tell the same wave."""
 
 from fractions import Fraction
 from random import Random
@@ -11,6 +11,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us, is_news, told_news
 from raftviz.core.session.session import Session
+from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.units import ms
 from raftviz.raft.reasons import SEND_HEARTBEAT
@@ -90,16 +91,15 @@ def test_history_shows_and_marks_the_event_of_the_caption(shared_window, way):
             controller.dispatch(Crash(5))
         QApplication.processEvents()
         told = person.window.caption.point.explained.count
-        assert (
-            listed.rows[listed.present_row].number + 1 == told == person.session.told_moment.count
-        )
+        wave = wave_at(person.session.told_moment, until=len(person.session.branch))
+        assert {listed.rows[listed.present_row].number, told - 1} <= {*wave.numbers}
         box = listed.visualItemRect(listed.item(listed.present_row))
         assert 0 <= box.top() < box.bottom() <= listed.viewport().height()
 
 
 def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
     person = shared_window.open(long_run())
-    person.window.controller.seek(ms(20))
+    person.window.controller.seek(ms(230))
     assert rows(person, Kind.NEWS)
     person.window.controller.play()
     assert not rows(person, Kind.NEWS)
@@ -107,9 +107,10 @@ def test_the_line_for_minor_news_ends_with_the_pause(shared_window):
 
 def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_window):
     person = shared_window.open(long_run())
-    person.window.controller.seek(ms(230))
-    assert person.window.caption.sentence.startswith("S2 confirmed")
-    assert person.window.caption.steps.text.startswith("S1: ")
+    person.window.controller.seek(ms(20))
+    caption = person.window.caption
+    assert caption.sentence.startswith("S2, S3")
+    assert caption.steps.text.startswith(f"S{caption.point.explained.last.part}: ")
 
 
 def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
