@@ -71,7 +71,7 @@ _RESULTS = (
     ("goes back to #{index}", _by("back_off"), why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
     ("commits nothing new", _unless(*_COMMIT), why.COUNT_COPY, why.HOLD_COMMIT),
     ("commits up to #{index}", _if(*_COMMIT), why.LEADER_COMMITS),
-    ("commits up to #{index}", _if("commit_index_from"), why.FOLLOWER_COMMITS),
+    ("may apply up to #{index}", _if("commit_index_from"), why.FOLLOWER_COMMITS),
     ("ignores it", _unless("accepts_term"), why.IGNORE_STALE_RESPONSE),
     ("ignores it", _unless("hears_from_leader"), extensions.IGNORE_VOTE_REQUEST),
     ("ignores it", _NO_CHECK, why.IGNORE_REJECTION),

@@ -116,7 +116,11 @@ def _is_settled(moment: Moment, host: Host) -> bool:
         has_leader = any(isinstance(other.role, Leader) for other in reached)
         return has_leader or not _reaches_quorum(moment, server, Counted.VOTES)
     members = known_cluster(moment, server.id).configuration_of(server).members
-    if any(_progress(other) != _progress(server) for other in reached if other.id in members):
+    followers = [other for other in reached if other.id in members]
+    if any(_progress(other) != _progress(server) for other in followers):
+        return False
+    has_heartbeats = not moment.network.is_whiteboard
+    if has_heartbeats and any(other.commit_index < server.commit_index for other in followers):
         return False
     log = server.log
     has_open_entry = server.commit_index < log.last_index and log.last_term == server.current_term

@@ -28,6 +28,7 @@ from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_mo
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.units import NEVER
@@ -309,7 +310,10 @@ class HistoryCursor:
         return self.count - 1 - (self.count > 1 and self._passes_write(self.count - 1))
 
     def _passes_write(self, count: int) -> bool:
-        return is_write_next(moment_after(self.moment, count)) and not self.is_violation(count - 1)
+        moment = moment_after(self.moment, count)
+        if self.tells_waves and moment.last and isinstance(moment.last.event, Acted):
+            return False  # An action is a wave of its own.
+        return is_write_next(moment) and not self.is_violation(count - 1)
 
     def step_back(self) -> None:
         """Move to the position before the previous event."""

@@ -90,7 +90,8 @@ class ServerChanges:
         is_saved = (disk.current_term, disk.voted_for) == (new.current_term, new.voted_for)
         saved = "saved" if is_saved else "{is} still saving"
         if new.voted_for == new.id:
-            yield self._did(saved + " its <vote> for itself", "vote")
+            still = "" if is_saved else ", and is still saving its vote"
+            yield self._did("<voted> for itself" + still, "vote")
         else:
             whom = self._end.naming.mention(new.voted_for)
             yield self._did("<voted> for {whom}[ in <term> {term}]", "vote", "term", whom=whom)

@@ -269,7 +269,8 @@ class SentenceTracks:
                 heading = None
 
     def _lines(self, moment: Moment) -> list[ChronicleLine]:
-        return Chronicle(self._milestones, moment.branch).lines(moment, most=_MOST_LINES)
+        chronicle = Chronicle(self._milestones, moment.branch, tells_waves=self._tells_news)
+        return chronicle.lines(moment, most=_MOST_LINES)
 
 
 def _carries_data(flight: Flight) -> bool:
