@@ -243,3 +243,9 @@ MESSAGE_TYPES: dict[str, type[Message]] = {
     _NAMES.get(kind) or kind.__name__: kind for kind in get_args(Message)
 }
 """The classes of all messages, by the names that ``message_name`` returns."""
+
+
+def carries_data(message: Message) -> bool:
+    """Return whether a message contains entries, or a part of a snapshot."""
+    has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
+    return has_entries or isinstance(message, InstallSnapshotRequest)

@@ -265,7 +265,7 @@ def test_no_canvas_is_black_after_its_size_changes_during_playback(browser, even
 def test_the_chronicle_leads_to_the_moments_of_its_lines(browser, eventful):
     session = session_of(EVENTFUL)
     session.go_to_end()
-    lines = Chronicle(session.milestones, session.branch).lines(session.moment)
+    lines = Chronicle(session.milestones, session.branch, tells_waves=True).lines(session.moment)
     browser.open(eventful)
     assert browser.texts(".chapters .is-term") == [line.text for line in lines if line.is_heading]
     assert browser.texts(".chapters .is-event") == [

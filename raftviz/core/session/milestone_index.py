@@ -12,6 +12,7 @@ from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, mi
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.raft.addresses import Address
+from raftviz.raft.messages import carries_data
 from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 
 QUIET_HEARTBEATS = 4
@@ -67,7 +68,8 @@ class _Index(BranchIndex):
     def _note(self, number: int, record: Record) -> None:
         milestone = milestone_at(self._history, self.branch, number)
         if milestone is None:
-            if len(record.because) != 1 or record.because[0].reason.id not in _HEARTBEATS:
+            is_routine = len(record.because) == 1 and record.because[0].reason.id in _HEARTBEATS
+            if not is_routine or any(carries_data(flight.message) for flight in record.flights):
                 self.minor.append(number)
             return
         self.all.append(milestone)

@@ -23,12 +23,14 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.pending_events import pending_events
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
+from raftviz.raft.extensions.reasons import NOTE_PRE_REFUSAL
 from raftviz.raft.messages import (
     VOTE_REQUESTS,
     AppendEntriesRequest,
     AppendEntriesResponse,
     ClientRequest,
 )
+from raftviz.raft.reasons import NOTE_REFUSAL
 from raftviz.raft.server import Leader, Server
 
 MOST_EVENTS_A_STEP = 5_000
@@ -89,7 +91,8 @@ def newest_news(
     for number in sorted({*later[:_SEARCHED_EVENTS], *later[-_SEARCHED_EVENTS:]}, reverse=True):
         if number not in checked:
             after = moment_after(moment, number + 1)
-            checked[number] = not ends_short_write(branch[number], after) and has_news(after)
+            is_minor = ends_short_write(branch[number], after) or notes_refusal(branch[number])
+            checked[number] = not is_minor and has_news(after)
         if checked[number]:
             return moment_after(moment, number + 1)
     return moment_after(moment, known)
@@ -161,6 +164,11 @@ def has_news(moment: Moment) -> bool:
     if is_hidden or isinstance(event, Acted):
         return False
     return any(matters(flight, moment) for flight in last.flights) or _has_effect(last, moment)
+
+
+def notes_refusal(record: Record) -> bool:
+    """Return whether a candidate only receives a refusal. Neither its card nor its tally shows this."""
+    return len(record.because) == 1 and record.has(NOTE_REFUSAL, NOTE_PRE_REFUSAL)
 
 
 def _has_effect(last: Record, moment: Moment) -> bool:

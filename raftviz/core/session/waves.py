@@ -14,7 +14,13 @@ import attrs
 
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import deleted_entries
-from raftviz.core.session.news import ends_short_write, has_news, is_news, moments_ahead
+from raftviz.core.session.news import (
+    ends_short_write,
+    has_news,
+    is_news,
+    moments_ahead,
+    notes_refusal,
+)
 from raftviz.core.session.retries import request_of, shows_retry
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment, Record
@@ -44,7 +50,7 @@ class Wave:
 def is_wave_news(moment: Moment) -> bool:
     """Return whether the last event before a moment with a clock belongs to a wave."""
     last = moment.last
-    if last is None:
+    if last is None or notes_refusal(last):
         return False
     if isinstance(last.event, Acted):
         return is_news(moment)

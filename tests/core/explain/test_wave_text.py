@@ -125,3 +125,12 @@ def test_a_repeated_request_is_called_that():
     session = led("partition S5; request x=1 to S1", "disk=0ms")
     [*presses(session, 3)]
     assert any("sent x=1 again" in sentence for sentence in sentences(play(session, "heal")))
+
+
+def test_a_pause_tells_the_entries_that_go_with_the_heartbeats():
+    session = led("partition S5; request x=1 to S1", "disk=0ms")
+    [*presses(session, 3)]
+    play(session, "heal")
+    sent = next(session.count for _ in presses(session) if "again" in str(caption(session)))
+    session.advance_to(session.time_us + 1)
+    assert session.told_moment.count == sent

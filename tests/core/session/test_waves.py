@@ -63,6 +63,11 @@ def test_the_requests_of_two_rivals_never_share_a_step():
         assert len({session.branch[number].event.flight.source for number in numbers}) == 1
 
 
+def test_the_arrival_of_a_refusal_takes_no_press():
+    session = led("crash S1; timeout S2; timeout S3", "disk=0ms")
+    assert not any(session.moment.last.has(why.NOTE_REFUSAL) for _ in presses(session))
+
+
 def test_a_press_finishes_a_wave_that_single_events_have_begun():
     whole, single = (led("crash S1; timeout S2", "disk=0ms") for _ in range(2))
     single.step_to(lambda record: record.has(why.GRANT_VOTE))

@@ -45,8 +45,6 @@ _OF_RECEIVERS = {
 """For the reasons that the receivers of requests can share, the clause. ``other`` has sent the requests."""
 
 _OF_RESPONDERS = {
-    why.NOTE_REFUSAL: "{other} received the refusal{s} of {who}",
-    extensions.NOTE_PRE_REFUSAL: "{other} learned <that> {who} would not <vote> for it",
     why.COUNT_COPY: "{other} learned <that> {who} had saved {entries}",
     why.NOTHING_NEW: "{other} received the response{s} of {who}",
     why.BACK_OFF: "After the rejection{s} by {who}, {other} went back to {index:entry}",
