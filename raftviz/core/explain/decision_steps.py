@@ -14,6 +14,7 @@ from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, repla
 from raftviz.core.explain.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
 from raftviz.core.explain.guarantees import has_secret_bug
 from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
+from raftviz.core.explain.waves.statements import only_subject
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.moment_counts import known_cluster
@@ -23,6 +24,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import Phrase
 
 ARROW, CHANGED = "→ ", "unlike Raft: "
 MARKS = {True: "✓ ", False: "✗ ", None: ""}
@@ -130,9 +132,10 @@ def decision_line(moment: Moment) -> str:
     return "" if decision is None else decision.line
 
 
-def decider_prefix(name: str, sentence: str) -> str:
-    """Return whose check the line below a sentence is, unless the sentence begins with this name."""
-    return "" if sentence.startswith(f"{name} ") else f"{name}: "
+def decider_prefix(server: int, phrase: Phrase, naming: Naming, *, has_several_actors: bool) -> str:
+    """Return whose check the line below a phrase is, unless this server is its subject and acts alone."""
+    is_clear = not has_several_actors and phrase.subject == server and only_subject(phrase.items[0])
+    return "" if is_clear else f"{naming.name(server)}: "
 
 
 def deciding_rule(record: Record) -> str:

@@ -37,7 +37,7 @@ def shown_headline(told: Headline, moment: Moment) -> Headline:
     phrase, passengers = moment.naming.renamed(told.phrase), moment.naming.clients
     if moment.network.is_whiteboard and phrase.clients and phrase.clients.isdisjoint(passengers):
         phrase = _without_client_names(phrase)
-    return attrs.evolve(told, phrase=phrase)
+    return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
 
 
 def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Phrase:
@@ -70,7 +70,7 @@ def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
         phrase = phrase.without("commits")
     if _has_hidden_subject(phrase, moment):
         return Headline(NOTHING_SAID, "")
-    return attrs.evolve(told, phrase=phrase)
+    return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
 
 
 def _has_hidden_subject(phrase: Phrase, moment: Moment) -> bool:

@@ -11,7 +11,7 @@ If your code pauses the playback, for example after a finished task, call ``come
 describes an event such as a won election instead of the last heartbeat.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import takewhile
 
 import attrs
@@ -74,6 +74,8 @@ class StagePoint:
     """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
     is_wave: bool = False
     """Whether each of its sentences tells another change, so that none of them should be cut off."""
+    has_several_actors: bool = False
+    """Whether it tells a wave in which several servers act."""
 
     @property
     def phrase(self) -> Phrase:
@@ -93,19 +95,29 @@ def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
     end = wave.end
     is_violating = any(violation.event == end.count - 1 for violation in violations)
     explained = end if is_violating else wave.main_moment
-    point = event_point(explained, violations)
-    if blamed_event(explained) is not None:
-        return attrs.evolve(point, subject=only_named(point))
-    told = Headline(joined_statements(wave_statements(wave), end.naming), point.headline.section)
-    told = shown_headline(told, explained)
-    if point.headline.violation:  # The harm comes first, because a narrow caption omits the end.
-        phrase = paragraph(point.phrase, told.phrase).of_kind(point.phrase.kind)
-        return StagePoint(attrs.evolve(point.headline, phrase=phrase), only_named(point), explained)
-    if point.headline.argument:
-        told = attrs.evolve(point.headline, phrase=paragraph(told.phrase, point.phrase))
-        return attrs.evolve(point, headline=told)
     records = (end.branch[number] for number in wave.numbers)
     parts = {record.part for record in records if not isinstance(record.event, Lost)}
+    point = _told_wave(wave, explained, parts, violations)
+    has_several = sum(part > 0 for part in parts) > 1
+    return attrs.evolve(point, has_several_actors=True) if has_several else point
+
+
+def _told_wave(
+    wave: Wave, explained: Moment, parts: set[int], violations: Sequence[Violation]
+) -> StagePoint:
+    if blamed_event(explained) is not None:
+        point = event_point(explained, violations)
+        return attrs.evolve(point, subject=only_named(point))
+    end, main = wave.end, shown_headline(moment_headline(explained, violations), explained)
+    told = Headline(joined_statements(wave_statements(wave), end.naming), main.section)
+    told = shown_headline(told, explained)
+    if main.violation:  # The harm comes first, because a narrow caption omits the end.
+        phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
+        subject = only_named(event_point(explained, violations))
+        return StagePoint(attrs.evolve(main, phrase=phrase), subject, explained)
+    if main.argument:
+        told = attrs.evolve(main, phrase=paragraph(told.phrase, main.phrase))
+        return attrs.evolve(event_point(explained, violations), headline=told)
     actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
     indexes = told.phrase.entries
     logs = (shown_log(end.state.hosts[actor]) for actor in actors if actor > 0 and indexes)
@@ -125,7 +137,12 @@ def argument_point(argument: Argument, moment: Moment) -> StagePoint:
     return StagePoint(told, argument_subject(argument, moment))
 
 
-def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") -> StagePoint:
+def shown_point(
+    cursor: HistoryCursor,
+    explained: Moment,
+    caption: Text = "",
+    point_of_wave: Callable[[Wave, Sequence[Violation]], StagePoint] = wave_point,
+) -> StagePoint:
     """Return the resting point if raftviz has stopped here, or else the point of the ``explained`` event."""
     if cursor.is_at_rest or rests(cursor.moment):
         return resting_point(cursor, caption)
@@ -133,7 +150,7 @@ def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") ->
         point = _caption_point(caption, cursor.moment, explained, cursor.violations)
         point = attrs.evolve(point, subject=_with_named(point, cursor.moment))
     elif wave := cursor.wave_of(explained):
-        point = wave_point(wave, cursor.violations)
+        point = point_of_wave(wave, cursor.violations)
     else:
         point = event_point(explained, cursor.violations)
         if cursor.tells_news:

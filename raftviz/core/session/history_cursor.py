@@ -86,6 +86,7 @@ class HistoryCursor:
         self._rests_at: Cursor | None = None
         self._time_us = 0.0
         self._milestones = Milestones(history, checker)
+        self._quiet_at: tuple[Moment, bool] | None = None
         self._stepped_to: Cursor | None = None
         self._worlds: dict[int, World] = {}
         """The simulated cluster at the end of each branch, by the number of the branch."""
@@ -267,7 +268,10 @@ class HistoryCursor:
         """Whether the cursor is at the end of a branch with a clock, and the simulation would add no news."""
         if not self.at_end or self.is_recording or self.is_on_whiteboard or self._involves_user:
             return False
-        return not any(map(self.is_news, moments_ahead(self.moment)))
+        basis = self.moment, self.tells_waves
+        if basis != self._quiet_at and not any(map(self.is_news, moments_ahead(self.moment))):
+            self._quiet_at = basis
+        return basis == self._quiet_at
 
     @property
     def _involves_user(self) -> bool:

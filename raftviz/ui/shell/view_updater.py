@@ -25,6 +25,7 @@ class ViewUpdater(QObject):
         self._controller = controller = window.context.controller
         self._compare = window.context.get(CompareController)
         self._point: StagePoint | None = None
+        self._shown_count = 0
         self._hides_names = False
         self._violations: list[Violation] = []
         controller.session_changed.connect(self.show_session)
@@ -110,15 +111,18 @@ class ViewUpdater(QObject):
             )
         window.timeline.set_bookmarks(session.known_bookmarks)
         window.timeline.show_moment(moment)
+        self._shown_count = moment.count
         if not self._compare.showing:
-            window.stage.show_moment(moment)
+            window.stage.show_moment(moment, self._point.subject if self._point else None)
 
     def _show_reason(self) -> None:
         point = self._point = self._controller.point
         self._window.caption.show_point(point)
         self._window.caption.show_silence(self._controller.session.moment)
         self._window.caption.show_time(self._controller.session.moment)
-        self._window.stage.set_subject(point.subject)
+        # A stage that is about to show another event gets the subject with it, and is laid out only once.
+        if self._compare.showing or self._shown_count == self._controller.session.count:
+            self._window.stage.set_subject(point.subject)
 
     def show_playback(self) -> None:
         """Update the play bar after the playback has started or stopped, or after a change of the theme."""

@@ -87,8 +87,9 @@ class Stage(QWidget):
         """Return a size that suits a cluster of five servers."""
         return QSize(940, 520)
 
-    def show_moment(self, moment: Moment) -> None:
-        """Show the cluster at this moment. If only the time has changed, this is fast."""
+    def show_moment(self, moment: Moment, subject: SentenceSubject | None = None) -> None:
+        """Show the cluster at this moment, perhaps with a new subject. If only the time has changed, this is fast."""
+        self._subject = subject or self._subject
         before, self._moment = self._moment, moment
         self._violations = self._next_violations
         if before == moment:

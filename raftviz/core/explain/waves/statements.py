@@ -64,7 +64,7 @@ def joined_statements(statements: Iterable[WaveStatement], naming: Naming) -> Ph
 
 def _with_pronoun(previous: Phrase, sentence: Phrase) -> Phrase:
     """Begin a sentence with “It”, if this can only mean the subject of the previous sentence."""
-    first, name = _only_subject(previous), _only_subject(sentence)
+    first, name = only_subject(previous), only_subject(sentence)
     if not (first and name and name.servers and first.servers == name.servers):
         return sentence
     has_other_subject = "subclause" in previous.ideas and previous.servers != name.servers
@@ -75,12 +75,12 @@ def _with_pronoun(previous: Phrase, sentence: Phrase) -> Phrase:
     )
 
 
-def _only_subject(phrase: Phrase) -> Phrase | None:
+def only_subject(phrase: Phrase) -> Phrase | None:
     """Return the name with which a phrase begins, unless it is the first of a list."""
     first = phrase.parts[0]
     if isinstance(first, str) or (not phrase.kind and len(phrase.servers) > 1):
         return None
-    return first if first.kind == NAME else _only_subject(first)
+    return first if first.kind == NAME else only_subject(first)
 
 
 def _is_open(predicates: list[Phrase]) -> bool:

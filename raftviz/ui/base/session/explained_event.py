@@ -1,18 +1,26 @@
 """Chooses the event that the text below the stage explains."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.explain.majorities.argument import Argument, argument_lasts
 from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import StagePoint, argument_point, event_point, shown_point
+from raftviz.core.explain.point import (
+    StagePoint,
+    argument_point,
+    event_point,
+    shown_point,
+    wave_point,
+)
 from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.explain.waiting_clients import WaitingNoteCache, waiting_reasons
+from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.news import age_us
 from raftviz.core.session.undo import Cursor
+from raftviz.core.session.waves import Wave
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.core.sim.units import ms
@@ -44,6 +52,7 @@ class ExplainedEventFollower(QObject):
         self._rest: object = None
         """While raftviz rests, everything on which its point depends."""
         self._resting_point: StagePoint | None = None
+        self._last_wave: tuple[object, StagePoint] | None = None
         self._asked: tuple[Argument, Moment] | None = None
         """The argument that the user has asked for, and when."""
         self._waiting = ""
@@ -69,11 +78,21 @@ class ExplainedEventFollower(QObject):
             return argument_point(*self._asked)
         if self._reader.isActive():
             return event_point(session.moment, session.violations)
-        point = self._resting_point or shown_point(session, self._held_moment, self.caption)
+        point = self._resting_point or shown_point(
+            session, self._held_moment, self.caption, self._wave_point
+        )
         self._resting_point = point if self._rest else None
         if self._waiting and not (self.caption or point.headline.is_violation):
             return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
         return point
+
+    def _wave_point(self, wave: Wave, violations: Sequence[Violation]) -> StagePoint:
+        """Return the point of a wave. It is kept, because each frame asks for it."""
+        history = wave.end.history
+        basis = wave, [*violations], wave.end.naming, history.hidden_variants, history.is_bug_hunt
+        if self._last_wave is None or self._last_wave[0] != basis:
+            self._last_wave = basis, wave_point(wave, violations)
+        return self._last_wave[1]
 
     def note_quiet(self) -> None:
         """After a step has found no more news, tell why clients wait."""

@@ -5,6 +5,7 @@ from functools import lru_cache
 from math import inf
 
 import attrs
+from msgspec.structs import replace
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import (
     QBrush,
@@ -113,6 +114,7 @@ def box_of(rectangle: QRectF) -> Box:
     return Box(rectangle.x(), rectangle.y(), rectangle.width(), rectangle.height())
 
 
+@lru_cache(maxsize=256)
 def _font(family: str, size: float, *, bold: bool) -> QFont:
     font = QFont(family)
     font.setPixelSize(max(_SMALLEST_PX, round(size)))
@@ -134,6 +136,16 @@ def aligned_label(text: str, box: Box, font: QFont, color: str, align: int) -> L
     wide, (x, y) = line.horizontalAdvance(), box.at((align + 1) / 2, 0.5)
     start = x - wide * (align + 1) / 2, y + (line.ascent() - line.descent()) / 2
     return Label(text, *start, wide, color, font.family(), font.pixelSize(), font.bold())
+
+
+@lru_cache(maxsize=1024)
+def _label_in_box(
+    family: str, text: str, box: Box, size: float, *, bold: bool, align: int
+) -> Label:
+    """Return a label without a color, so that all themes share it."""
+    font = _font(family, size, bold=bold)
+    text = QFontMetricsF(font).elidedText(text, Qt.TextElideMode.ElideRight, box.w)
+    return aligned_label(text, box, font, "", align)
 
 
 @attrs.frozen
@@ -159,9 +171,8 @@ class QtTypeface:
         self, text: str, box: Box, size: float, color: str, *, bold: bool = False, align: int = 0
     ) -> Label:
         """Return a line, shortened to fit a box."""
-        font = _font(self.family, size, bold=bold)
-        text = QFontMetricsF(font).elidedText(text, Qt.TextElideMode.ElideRight, box.w)
-        return aligned_label(text, box, font, color, align)
+        label = _label_in_box(self.family, text, box, size, bold=bold, align=align)
+        return replace(label, color=color)
 
     def around(
         self,

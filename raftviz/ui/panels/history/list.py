@@ -1,5 +1,8 @@
 """The list of *History*, which paints its rows and reports clicks and keys."""
 
+from itertools import takewhile
+from operator import eq
+
 from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QRect, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QPainter
 from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOptionViewItem
@@ -13,6 +16,7 @@ from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.rows import Kind, Row
 
 _Index = QModelIndex | QPersistentModelIndex
+_Parts = tuple[QRect, QRect, QRect, QRect]
 _WRAPPED = Qt.TextFlag.TextWordWrap
 _BAR, _GAP, _PADDING = 3, 8, 3
 """In pixels: the width of a term's bar, the space between columns or terms, and above and below a text."""
@@ -66,13 +70,15 @@ class _RowDelegate(QStyledItemDelegate):
         painter.drawText(text, _WRAPPED, "" if row.kind is Kind.REASON else row.text)
         painter.setFont(view.small_font)
         painter.setPen(QColor(theme.broken if row.is_violation else theme.muted))
-        painter.drawText(note, _WRAPPED, row.note)
+        if row.note:
+            painter.drawText(note, _WRAPPED, row.note)
         right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
         painter.drawText(
             QRect(0, text.top(), text.left() - _GAP, arrow.height()), right, row.margin
         )
         painter.setPen(QColor(theme.accent))
-        painter.drawText(link, right, row.link)
+        if row.link:
+            painter.drawText(link, right, row.link)
         if row.is_line and (is_pointed or has_focus or at in (view.present_row, view.open_row)):
             painter.setFont(view.font())
             painter.drawText(
@@ -110,6 +116,8 @@ class HistoryList(QListWidget):
         self.theme = LIGHT
         self._reason_row = -1
         self._digits = 0
+        self._parts: dict[int, _Parts] = {}
+        self._parts_of: object = None
         self._explanation = explanation
         explanation.setParent(self.viewport())
         explanation.hide()
@@ -139,8 +147,19 @@ class HistoryList(QListWidget):
         """The row that the keyboard acts on."""
         return self.rows[self.currentRow()] if self.currentRow() >= 0 else None
 
-    def parts(self, at: int) -> tuple[QRect, QRect, QRect, QRect]:
-        """Return the rectangles of the text, the note, the link and the arrow within a row."""
+    def parts(self, at: int) -> _Parts:
+        """Return the rectangles of the text, the note, the link and the arrow within a row.
+
+        They are kept, because Qt asks for all heights after each new row. Do not change them.
+        """
+        basis = self.viewport().width(), self.font(), self.logicalDpiY(), self._digits
+        if basis != self._parts_of:
+            self._parts, self._parts_of = {}, basis
+        if at not in self._parts or self.rows[at].kind is Kind.REASON:
+            self._parts[at] = self._measured_parts(at)
+        return self._parts[at]
+
+    def _measured_parts(self, at: int) -> _Parts:
         row, metrics, small = self.rows[at], self.fontMetrics(), QFontMetrics(self.small_font, self)
         is_inside, height = row.kind in _INSIDE, metrics.height()
         left = (
@@ -182,6 +201,8 @@ class HistoryList(QListWidget):
         while self.count() > len(rows):
             self.takeItem(self.count() - 1)
         self.rows, self.present_row = rows, present
+        unchanged = sum(takewhile(bool, map(eq, rows, old)))
+        self._parts = {at: parts for at, parts in self._parts.items() if at < unchanged}
         self.open_row, self._reason_row = open_row, reason
         if rows != old:
             self._name_items(old)

@@ -232,8 +232,10 @@ class Caption(QFrame):
         self._name_section(told.section)
         self._decision = _decision_at(moment) if moment else None
         if moment and self._decision:
-            name = moment.naming.name(moment.branch[explained_count(moment) - 1].part)
-            self.steps.prefix = decider_prefix(name, told.sentence)
+            server = moment.branch[explained_count(moment) - 1].part
+            self.steps.prefix = decider_prefix(
+                server, told.phrase, moment.naming, has_several_actors=point.has_several_actors
+            )
         if self._has_caption:
             self._silence = ""
         self._say(told.sentence)
@@ -307,7 +309,7 @@ class Caption(QFrame):
         width = area.width() - _GAP - self._links.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
         is_wave = self.point is not None and self.point.is_wave
-        if is_wave and self._sentence.height_in(self._event_text, width, area.height()) is None:
+        if is_wave and self._sentence.height_in(text, width, area.height()) is None:
             self._sentence.factors = _SMALLER
         if self._is_on_slide:
             text = unbroken(text)

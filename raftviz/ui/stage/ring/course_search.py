@@ -26,6 +26,7 @@ import numpy as np
 from msgspec.structs import replace
 from numpy.typing import NDArray
 
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Way
 
@@ -127,14 +128,23 @@ def _covered(
     lane: Lane, stretch: tuple[float, float], other: Lane, wide: float, high: float
 ) -> _Table | None:
     """Return the places of a lane that are near each point of another lane, or None if none is."""
-    if not lane.box.grown(wide, high).touches(other.box):
+    if not _box(lane).grown(wide, high).touches(_box(other)):
         return None
-    first, last = stretch
-    xs, ys = np.array([lane.at(first + (last - first) * at / STEPS) for at in _UNDISTURBED]).T
-    points = np.array(other.points(_SAMPLES))
+    xs, ys = _points(lane, *stretch, STEPS).T
+    points = _points(other, 0.0, 1.0, _SAMPLES)
     depth = np.minimum(wide - abs(xs - points[:, :1]), high - abs(ys - points[:, 1:]))
     covered: _Table = np.ceil(depth + _TOUCH * (depth > _GAP - 1)).clip(0, 255).astype(np.uint8)
     return covered if covered.any() else None
+
+
+@lru_cache(maxsize=512)
+def _box(lane: Lane) -> Box:
+    return lane.box
+
+
+@lru_cache(maxsize=1024)
+def _points(lane: Lane, first: float, last: float, steps: int) -> NDArray[np.float64]:
+    return np.array([lane.at(first + (last - first) * at / steps) for at in range(steps + 1)])
 
 
 def _path(costs: NDArray[np.float64], past: Sequence[int] = ()) -> list[int]:

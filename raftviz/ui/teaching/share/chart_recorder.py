@@ -116,8 +116,9 @@ class _ChartRecorder:
             self.primitives.append(Figure(contour, None, color.name(), color.alphaF(), hatch=hatch))
 
     def _stroke(self, *contours: Contour) -> None:
-        pen, color = self._pen, self._pen.color()
+        pen = self._pen
         if pen.style() is not Qt.PenStyle.NoPen:
+            color = pen.color()
             dashes, cap = tuple(pen.dashPattern()), _CAP_NAMES[pen.capStyle()]
             stroke = Stroke(color.name(), pen.widthF(), dashes, cap, pen.dashOffset())
             self.primitives += [

@@ -29,6 +29,9 @@ THEMES = (LIGHT, DARK)
 
 ThemedDrawing = Callable[[Theme], Drawing]
 
+_STRAIGHT = {"move": "M", "line": "L", "close": "Z"}
+"""The letters of the steps that need no conversion by Qt."""
+
 _NUMBER = re.compile(r"([0-9]+)")
 _STUB = re.compile(r"([0-9]*)…([0-9]*)")
 _ZEROS = str.maketrans("123456789", "0" * 9)
@@ -210,6 +213,12 @@ def _is_visible(primitive: Primitive) -> bool:
 @lru_cache(maxsize=1024)
 def _path_text(contour: Contour, stripes: int) -> str:
     """Return a contour as the text of a path, with the same curves as in the window."""
+    corners = {step[1:] for step in contour if step[0] in _STRAIGHT}
+    if not stripes and len(corners) == len(contour):  # Qt omits a line without a length.
+        return "".join(
+            _STRAIGHT[name] + ",".join([f"{round(at, 2):g}" for at in point])
+            for name, *point in contour
+        )
     path, text = qt_path(contour, stripes), ""
     for step in map(path.elementAt, range(path.elementCount())):
         text += f"{'MLC '[step.type.value]}{round(step.x, 2):g},{round(step.y, 2):g}"

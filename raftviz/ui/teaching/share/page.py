@@ -211,6 +211,7 @@ class PageExport:
         while batch := [*islice(moments, _AT_A_TIME)]:
             states = yield from stage.noting(batch, by_count)
             yield
+            sentences.prepare(batch, by_count)
             for moment, shown in zip(batch, states, strict=True):
                 violated = by_count.get(moment.count, ())
                 leads = any(

@@ -1,6 +1,6 @@
 """Lists what a shared page says in words: the sentence below the stage, its steps, and the chronicle."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 
@@ -24,9 +24,8 @@ from raftviz.core.session.news import is_news, matters, newest_news, told_news
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy.rules import Secrecy
-from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
+from raftviz.raft.messages import carries_data
 from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.raft.sentences import Text, paragraph
 from raftviz.ui.teaching.share.drawings import Table, Track
@@ -50,7 +49,7 @@ _Texts = tuple[int, int, int, int, int]
 
 
 class SentenceTracks:
-    """Collects the texts about each event. Call ``note`` for each moment, in order."""
+    """Collects the texts about each event. Call ``prepare`` for the next moments, then ``note`` for each."""
 
     def __init__(self, texts: Table, stretch: Stretch, *, tells_news: bool = False) -> None:
         self._texts, self._stretch, self._tells_news = texts, stretch, tells_news
@@ -74,8 +73,10 @@ class SentenceTracks:
         self._waves = WaveTracks(stretch)
         self.wave: StagePoint | None = None
         """The point of the wave up to the last noted moment, if its event belongs to one."""
-        self._decision = -1, ""
-        """The last explained count with its line. The disk writes of a wave repeat this line."""
+        self._points: dict[int, StagePoint | None] = {}
+        """The result of ``WaveTracks.note`` for each prepared count that tells waves."""
+        self._wave_steps: dict[int, str] = {}
+        """The lines below the prepared waves, by the counts of their main events."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
@@ -103,6 +104,31 @@ class SentenceTracks:
             "silence": self._silence,
         }
 
+    def prepare(
+        self, moments: Sequence[Moment], violations: Mapping[int, Sequence[Violation]]
+    ) -> None:
+        """Tell the waves of the next moments. As for the logs, separate loops are faster."""
+        self._points = {
+            moment.count: self._waves.note(moment, violations.get(moment.count, ()))
+            for moment in moments
+            if self._tells_news
+            and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
+        }
+        mains = {
+            main.count: main
+            for count, point in self._points.items()
+            if point and (main := point.explained) and self._wave_has_steps(count, main)
+        }
+        # ``decision_line`` omits heartbeats, but in a wave they are news.
+        decisions = {count: decision_at(main) for count, main in mains.items()}
+        self._wave_steps = {
+            count: found.line if found else "" for count, found in decisions.items()
+        }
+
+    def _wave_has_steps(self, count: int, main: Moment) -> bool:
+        is_first = count == self._stretch.start.count
+        return self._has_all_steps or is_first or main.count in self._detailed
+
     def note(
         self,
         count: int,
@@ -120,8 +146,8 @@ class SentenceTracks:
         if moment.secrecy.hides_conclusions:
             self._secret[moment.secrecy.hides_explanations] = moment
         tells_news = self._tells_news and not moment.network.is_whiteboard
-        tells_waves = tells_news and not moment.secrecy.hides_explanations
-        self.wave = self._waves.note(moment, violated) if tells_waves else None
+        tells_waves = moment.count in self._points
+        self.wave = self._points.get(moment.count)
         if self.wave:
             told, texts = self._about_wave(self.wave, moment)
         elif not count and tells_news:
@@ -162,7 +188,7 @@ class SentenceTracks:
         _, (level, _, section, details, steps) = self._about(
             explained, [told.violation] if told.violation else [], has_steps=True
         )
-        steps = steps and self._steps(explained, told.sentence)
+        steps = steps and self._steps(explained, told, point)
         return {
             "told": max(0, explained.count - self._stretch.start.count),
             "texts": (level, sentence, section, details, steps),
@@ -175,7 +201,7 @@ class SentenceTracks:
         """
         because = last.because
         is_routine = (is_idle or not self._has_all_steps) and moment.count not in self._by_count
-        if any(_carries_data(flight) for flight in last.flights):
+        if any(carries_data(flight.message) for flight in last.flights):
             return False
         may_matter = not is_idle and last.has(SEND_HEARTBEAT)
         if may_matter and any(matters(flight, moment) for flight in last.flights):
@@ -202,20 +228,19 @@ class SentenceTracks:
             self._repeated[key] = self._about(moment, (), has_steps=False)
         told, texts = self._repeated[key]
         if self._has_all_steps and moment.secrecy.shows_terms:
-            texts = (*texts[:4], self._steps(moment, told.sentence))
+            texts = (*texts[:4], self._steps(moment, told))
         return told, texts
 
     def _about_wave(self, wave: StagePoint, moment: Moment) -> tuple[Headline, _Texts]:
         main = wave.explained or moment
-        is_first = moment.count == self._stretch.start.count
-        has_steps = self._has_all_steps or is_first or main.count in self._detailed
-        told, texts = self._numbered(wave.headline, main, has_steps=has_steps)
+        has_steps = self._wave_has_steps(moment.count, main)
+        told, texts = self._numbered(wave.headline, main, wave, has_steps=has_steps)
         if moment.last and main is not moment and not told.is_violation:
             texts = (notability(moment.last), *texts[1:])
         return told, texts
 
     def _numbered(
-        self, told: Headline, moment: Moment, *, has_steps: bool
+        self, told: Headline, moment: Moment, wave: StagePoint | None = None, *, has_steps: bool
     ) -> tuple[Headline, _Texts]:
         """Store a sentence together with the reasons of the last event before a moment."""
         secrecy, number = moment.secrecy, self._texts.number
@@ -235,22 +260,20 @@ class SentenceTracks:
             number(told.sentence),
             number(told.section),
             number(str(details)),
-            self._steps(moment, told.sentence) if has_steps and last else 0,
+            self._steps(moment, told, wave) if has_steps and last else 0,
         )
 
-    def _steps(self, moment: Moment, sentence: str) -> int:
+    def _steps(self, moment: Moment, told: Headline, point: StagePoint | None = None) -> int:
         """Return the number of the line below a sentence."""
-        if self._decision[0] != moment.count:
-            if self.wave:  # ``decision_line`` omits heartbeats, but in a wave they are news.
-                decision = decision_at(moment)
-                self._decision = moment.count, decision.line if decision else ""
-            else:
-                self._decision = moment.count, decision_line(moment)
-        line = self._decision[1]
+        line = self._wave_steps.get(moment.count)
+        if line is None:
+            line = decision_line(moment)
         if not line:
             return 0
-        name = moment.naming.name(moment.branch[moment.count - 1].part)
-        return self._texts.number(decider_prefix(name, sentence) + line)
+        server = moment.branch[moment.count - 1].part
+        has_several = point is not None and point.has_several_actors
+        prefix = decider_prefix(server, told.phrase, moment.naming, has_several_actors=has_several)
+        return self._texts.number(prefix + line)
 
     def chronicle(self, secrecy: Secrecy) -> Iterator[ChronicleLine]:
         """Yield the lines of the chronicle that are about events of the page, with the headings of their terms."""
@@ -271,9 +294,3 @@ class SentenceTracks:
     def _lines(self, moment: Moment) -> list[ChronicleLine]:
         chronicle = Chronicle(self._milestones, moment.branch, tells_waves=self._tells_news)
         return chronicle.lines(moment, most=_MOST_LINES)
-
-
-def _carries_data(flight: Flight) -> bool:
-    message = flight.message
-    has_entries = isinstance(message, AppendEntriesRequest) and bool(message.entries)
-    return has_entries or isinstance(message, InstallSnapshotRequest)

@@ -23,6 +23,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import play
 from tests.ui.panels.history.listed import explanation, history, rows
+from tests.ui.teaching.share.pages import session_of
 
 pytestmark = pytest.mark.slow
 
@@ -111,6 +112,16 @@ def test_the_steps_name_their_server_if_the_sentence_begins_with_another(shared_
     caption = person.window.caption
     assert caption.sentence.startswith("S2, S3")
     assert caption.steps.text.startswith(f"S{caption.point.explained.last.part}: ")
+
+
+@pytest.mark.parametrize(("servers", "is_named"), [(2, False), (3, True)])
+def test_the_steps_name_the_first_server_only_if_others_act(shared_window, servers, is_named):
+    scenario = f"cluster {servers} seed=3 disk=0ms\ntimeout S1\nat 19ms"
+    person = shared_window.open(session_of(scenario))
+    person.window.controller.seek(ms(19))
+    caption = person.window.caption
+    assert (caption.point.phrase.subject, caption.point.explained.last.part) == (2, 2)
+    assert caption.steps.text.startswith("S2: ") == is_named
 
 
 def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
