@@ -201,7 +201,8 @@ class SentenceTracks:
         """
         because = last.because
         is_routine = (is_idle or not self._has_all_steps) and moment.count not in self._by_count
-        if any(carries_data(flight.message) for flight in last.flights):
+        sends_data = any(carries_data(flight.message) for flight in last.flights)
+        if sends_data and not last.has(ALREADY_DURABLE):
             return False
         may_matter = not is_idle and last.has(SEND_HEARTBEAT)
         if may_matter and any(matters(flight, moment) for flight in last.flights):
