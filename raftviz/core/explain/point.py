@@ -34,7 +34,7 @@ from raftviz.core.explain.subject import (
     subject_of,
 )
 from raftviz.core.explain.waves.statements import joined_statements
-from raftviz.core.explain.waves.wave_text import wave_statements
+from raftviz.core.explain.waves.wave_text import wave_section, wave_statements
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
@@ -109,7 +109,8 @@ def _told_wave(
         point = event_point(explained, violations)
         return attrs.evolve(point, subject=only_named(point))
     end, main = wave.end, shown_headline(moment_headline(explained, violations), explained)
-    told = Headline(joined_statements(wave_statements(wave), end.naming), main.section)
+    section = wave_section(wave) or main.section
+    told = Headline(joined_statements(wave_statements(wave), end.naming), section)
     told = shown_headline(told, explained)
     if main.violation:  # The harm comes first, because a narrow caption omits the end.
         phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)

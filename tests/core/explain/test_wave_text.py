@@ -134,3 +134,9 @@ def test_a_pause_tells_the_entries_that_go_with_the_heartbeats():
     sent = next(session.count for _ in presses(session) if "again" in str(caption(session)))
     session.advance_to(session.time_us + 1)
     assert session.told_moment.count == sent
+
+
+def test_the_first_entries_of_a_leader_cite_the_section_on_replication():
+    session = led("crash S1; timeout S2", "disk=0ms")
+    [*presses(session, 3)]
+    assert shown_point(session, session.told_moment).headline.section == "§5.3"

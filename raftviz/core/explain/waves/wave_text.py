@@ -89,6 +89,16 @@ def wave_statements(wave: Wave) -> list[WaveStatement]:
     return statements
 
 
+def wave_section(wave: Wave) -> str:
+    """If a server meets a new leader in the main event, return the section about what it does with its log."""
+    record = wave.main_moment.last
+    if record is None or not record.has(why.FOLLOW_LEADER):
+        return ""
+    reasons = (because.reason for because in record.because)
+    others = (reason for reason in reasons if reason not in (*_SIDE_REASONS, why.STEP_DOWN))
+    return next((why.cited_sections(reason.section)[0] for reason in others), "")
+
+
 def _only_follows(statement: WaveStatement) -> bool:
     fields, role = statement.changes.keys(), statement.changes.get("role", "follower")
     return bool(fields) and fields <= {"role", "term"} and role == "follower"
