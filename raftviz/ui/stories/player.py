@@ -45,6 +45,8 @@ class StoryPlayer(QObject):
         """The session that the user sees while waiting for the story."""
         self._stops: StoryStops | None = None
         self._announced: object = None
+        self.told_moves = 0
+        """The number of moves that the user has seen or skipped. Going back does not lower it."""
         self.endings: EndingsView | None = None
         """Both endings, while they cover the stage."""
         self._controller.state_changed.connect(self._follow)
@@ -61,7 +63,7 @@ class StoryPlayer(QObject):
 
     def load(self, story: SideStory) -> None:
         """Take a story, without showing it."""
-        self._stops = StoryStops(story)
+        self._stops, self.told_moves = StoryStops(story), 0
 
     def find(self, search: StorySearch, then: Callable[[SideStory], object] | None = None) -> None:
         """Search for a story in the background, and load it.
@@ -177,9 +179,20 @@ class StoryPlayer(QObject):
         stops = self._shown
         return bool(stops and stops.has_turned and stops.number == stops.story.run.turning_stop)
 
+    @property
+    def is_finished(self) -> bool:
+        """Whether the stage shows both endings, or the last move of a story without endings."""
+        stops = self._shown
+        if stops is None or stops.story.endings:
+            return self.endings is not None
+        return stops.shown_moves == stops.story.moves
+
     def go_on(self) -> None:
-        """Skip to the turning stop, play the moves after it, or skip to the last stop."""
-        self._move(StoryStops.go_on)
+        """Begin to play, skip to the turning stop, play the moves after it, or skip to the last stop."""
+        if self.has_begun:
+            self._move(StoryStops.go_on)
+        else:
+            self.play()
 
     def forward(self) -> bool:
         """Play to the next stop, or skip this playback. Return False if there is no such stop."""
@@ -223,6 +236,8 @@ class StoryPlayer(QObject):
             self.endings.cover()
         if stops and (caption := stops.sentence or _NO_WORDS) != controller.caption:
             controller.show_caption(caption)
+        if stops:
+            self.told_moves = max(self.told_moves, stops.shown_moves)
         place = stops and (stops.number, stops.forward_text, self.has_begun)
         state = self._stops, self.is_on_stage, self.is_searching, place
         if state != self._announced:

@@ -31,6 +31,8 @@ class SideStory:
     """Whether the moves make sense only to a user who has read the opening."""
     turning_texts: tuple[str, ...] = ()
     """What differs at the run's ``turning_stop``, and why."""
+    has_bad_luck: bool = False
+    """Whether the story adds a misfortune to the user's run, such as a crash."""
 
     @property
     def moves(self) -> int:
@@ -65,8 +67,15 @@ class StoryStops:
             return chosen
         if 0 < chosen <= self.story.moves and run.is_in_scene(chosen - 1):
             return chosen
+        if not run.is_over:
+            return run.scene + 1
         waits = 0 < run.turning_stop == self.story.moves and chosen != self.last
-        return self.last if run.is_over and not waits else run.scene + 1
+        return self.story.moves if waits else self.last
+
+    @property
+    def shown_moves(self) -> int:
+        """The number of moves whose effects the picture shows."""
+        return min(self.number, self.story.moves) - self._is_within_move
 
     @property
     def has_turned(self) -> bool:

@@ -1,22 +1,56 @@
-"""The one button that leads through a review: watch, skip to the endings, and continue."""
+"""The numbered story of a review, and the one button that leads through it."""
 
 from collections.abc import Callable
 
-from PySide6.QtCore import QTimer
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QScrollArea, QWidget
 
+from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import WrappingButton
-from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.labels import PROSE_SCALE, text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.stories.player import StoryPlayer
+from raftviz.ui.stories.story import SideStory
 
 WATCH = "Watch what this causes"
+SKIP = "Skip to the end"
+
+
+class GrowingStory(QWidget):
+    """Adds the sentence of each move when the picture has shown it, and the outcome after the last one."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.sentences: list[str] = []
+        self._opening = text_label(scale=PROSE_SCALE)
+        self.outcome = text_label(tone="strong", scale=PROSE_SCALE)
+        self._moves = column_layout(None, margins=0, spacing=6)
+        column_layout(self, self._opening, self._moves, self.outcome, margins=0, spacing=8)
+
+    def tell(self, story: SideStory, moves: int) -> None:
+        """Show the story up to the move with this number."""
+        self._opening.setText(story.opening)
+        for sentence in [*filter(None, story.run.texts[:moves])][len(self.sentences) :]:
+            self.sentences.append(sentence)
+            number = text_label(f"{len(self.sentences)}.", scale=PROSE_SCALE, wraps=False)
+            number.setProperty(UNSPOKEN, "true")
+            words = text_label(sentence, scale=PROSE_SCALE)
+            self._moves.addLayout(row_layout(None, number, (words, 1), margins=0, spacing=6))
+            for label in (number, words):
+                label.setAlignment(Qt.AlignmentFlag.AlignTop)
+                label.show()
+        if moves == story.moves:
+            self.outcome.setText(story.endings[0].text if story.endings else story.outcome)
+        for label in (self._opening, self.outcome):
+            label.setVisible(bool(label.text()))
 
 
 class ConsequenceView(QWidget):
     """Shows the state of a review, which can outlive this widget.
 
-    The widgets of the ``conclusion`` appear with the endings. Then the button calls ``go_on``.
+    The ``verdict`` appears with the outcome. The widgets of the ``conclusion`` appear when the review is
+    finished, and then the button calls ``go_on``.
     """
 
     def __init__(
@@ -25,59 +59,74 @@ class ConsequenceView(QWidget):
         go_on: Callable[[], object],
         *conclusion: QWidget,
         go_on_text: str = "Continue",
+        endings_text: str = "Show both endings",
+        verdict: QWidget | None = None,
+        tells_moves: bool = True,
     ) -> None:
         super().__init__()
         self._review, self._go_on, self._conclusion = review, go_on, conclusion
-        self._go_on_text = go_on_text
+        self._go_on_text, self._endings_text = go_on_text, endings_text
+        self._verdicts, self._tells_moves = [verdict] if verdict else [], tells_moves
+        self.story = GrowingStory()
         self.main = WrappingButton("")
         self.main.clicked.connect(self._press)
-        column_layout(self, *conclusion, self.main, margins=0, spacing=8)
+        parts = self.story, *self._verdicts, *conclusion, self.main
+        column_layout(self, *parts, margins=0, spacing=8)
         self.setFocusProxy(self.main)
-        self._shown = ""
+        self._shown = "", 0
+        self._wants_focus = False
         self._scroller = QTimer(self, singleShot=True, interval=30)
         self._scroller.timeout.connect(self._scroll)
         review.changed.connect(self._refresh)
         self._refresh()
 
     def _press(self) -> None:
-        review = self._review
-        if review.endings is not None:
+        if self._review.is_finished:
             self._go_on()
-        elif review.has_begun:
-            review.go_on()
         else:
-            review.play()
+            self._review.go_on()
+
+    def _button_text(self, story: SideStory) -> str:
+        review = self._review
+        if review.is_finished:
+            return self._go_on_text
+        if review.is_at_turn:
+            return self._endings_text if story.run.turning_stop == story.moves else "Play the rest"
+        if not review.has_begun:
+            return self._endings_text if story.skips_moves else WATCH
+        if story.turning_texts and not review.has_turned:
+            return "Skip to the first difference"
+        return SKIP
 
     def _refresh(self) -> None:
         review, found = self._review, self._review.story
-        text, description = WATCH, ""
-        if found is None:
-            text = "Searching for the consequence …"
-        elif review.endings is not None:
-            text, description = self._go_on_text, review.endings.accessibleDescription()
-        elif review.is_at_turn:
-            is_last = found.run.turning_stop == found.moves
-            text = "Show both endings" if is_last else "Play the rest"
-            description = " ".join(found.turning_texts)
-        elif review.has_begun and found.run.turning_stop and not review.has_turned:
-            text = "Skip to the first difference"
-        elif review.has_begun:
-            text = "Skip to both endings"
+        text = self._button_text(found) if found else "Searching for the consequence …"
+        description = " ".join(found.turning_texts) if found and review.is_at_turn else ""
+        if review.endings is not None:
+            description = review.endings.accessibleDescription()
         self.main.setText(text)
         self.main.setAccessibleName(text)
         self.main.setAccessibleDescription(description)
         self.main.setEnabled(found is not None)
-        is_playing = review.has_begun and review.endings is None and not review.is_at_turn
+        is_playing = review.has_begun and not (review.is_finished or review.is_at_turn)
         set_style_property(self.main, "primary", not is_playing)
+        self.story.setVisible(bool(found) and self._tells_moves and review.is_on_stage)
+        if found:
+            self.story.tell(found, review.told_moves)
+        for widget in self._verdicts:
+            widget.setVisible(found is not None and review.told_moves == found.moves)
         for widget in self._conclusion:
-            widget.setHidden(review.endings is None)
-        if text != self._shown:
+            widget.setVisible(review.is_finished)
+        if (text, review.told_moves) != self._shown:
+            self._wants_focus |= text != self._shown[0]
             self._scroller.start()
-        self._shown = text
+        self._shown = text, review.told_moves
 
     def _scroll(self) -> None:
         """Keep the button visible. The keys must press it, and not go to the next question."""
-        self.main.setFocus()
+        if self._wants_focus:
+            self._wants_focus = False
+            self.main.setFocus()
         area = self.parentWidget()
         while area is not None and not isinstance(area, QScrollArea):
             area = area.parentWidget()

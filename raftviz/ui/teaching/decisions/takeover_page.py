@@ -82,7 +82,7 @@ class TakeoverPage(QWidget):
         if answered is not None and review is not None:
             show_rule = partial(self._context.show_in_panel, PanelId.RULES)
             rule = missing_rule(change_of(*answered), self._controller.session.moment, show_rule)
-            self.consequences = ConsequenceView(review, takeover.go_on, *rule)
+            self.consequences = ConsequenceView(review, takeover.go_on, *rule, tells_moves=False)
             review.changed.connect(self._follow_stage)
             self._judged = VerdictCard(*answered, explains=takeover.is_at_verdict)
             return [self._judged, self.consequences]

@@ -53,7 +53,9 @@ class AgainstRaftCard(StepCard):
             *(text_label(text, scale=TASK_SCALE, bold=True) for text in story.turning_texts[:1]),
             *(text_label(text, scale=READING_SCALE) for text in story.turning_texts[1:]),
         ]
-        self.view = ConsequenceView(player, lessons.side_trips.close, go_on_text="Return")
+        self.view = ConsequenceView(
+            player, lessons.side_trips.close, go_on_text="Return", tells_moves=False
+        )
         super().__init__("The same moves against Raft", self._opening, *self._remarks, self.view)
         self.remove_box()
         player.changed.connect(self._refresh)

@@ -91,7 +91,9 @@ class ResultLine(QFrame):
         controller = self._controller
         if controller.session is run.session and not controller.tells_argument:
             return attention.result_headline(run, point, self._lessons.tasks.feedback)
-        story = controller.session
+        story, trips = controller.session, self._lessons.side_trips
+        if trips.is_away and not (trips.against_raft or controller.tells_argument):
+            return attention.SILENCE  # The card of the answer tells the story.
         if isinstance(story, ContinuationSession) and story.texts and not controller.tells_argument:
             scene = story.scene
             if scene >= 0 and not story.has_shown(scene):  # A sentence waits for its picture.
