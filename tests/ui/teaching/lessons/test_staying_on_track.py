@@ -52,11 +52,28 @@ def test_the_proof_comes_with_the_verdict_on_a_wrong_decision(opened):
 
 @pytest.mark.long
 @pytest.mark.parametrize("added", [PROOF, ""], ids=["new", "earlier"])
-def test_the_newest_line_of_a_long_proof_is_in_view(opened, added):
+def test_a_long_proof_scrolls_with_the_text_above_it(opened, added):
     student = opened(f"# A\n\nText.\n{PROOF * 50}\n# B\n\nText.\n{added}", BOARD)
     student.go_on()
     QApplication.processEvents()
-    assert not claims(student)[-1].visibleRegion().isEmpty()
+    first, *_, last = claims(student)
+    assert not first.visibleRegion().isEmpty()
+    bar = student.place._page.verticalScrollBar()
+    bar.setValue(bar.maximum())
+    assert first.visibleRegion().isEmpty()
+    assert not last.visibleRegion().isEmpty()
+
+
+@pytest.mark.long
+def test_a_long_proof_takes_no_room_from_an_explanation(opened):
+    because = "This is the reason. " * 40
+    question = f"```{{predict}} Is it so?\n- [x] Yes\n- [ ] No\nbecause: {because}\n```\n"
+    student = opened(f"# A\n\nText.\n\n{question}{PROOF * 50}", BOARD)
+    student.place.lessons.steps.answer(1)
+    QApplication.processEvents()
+    card = student.card
+    assert card.height() >= card.heightForWidth(card.width())
+    assert card.visibleRegion().contains(QPoint())
 
 
 def test_each_line_of_a_long_proof_is_below_the_previous_one(opened):

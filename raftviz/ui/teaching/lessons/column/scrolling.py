@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QCursor, QFocusEvent, QKeyEvent, QPalette, QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QLabel, QScrollArea, QWidget
+from PySide6.QtWidgets import QLabel, QScrollArea, QWidget
 
 from raftviz.ui.base.qt.key_events import held_modifiers
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -16,9 +16,6 @@ _MARGIN = 8
 
 _LEAST_LINES = 16
 """A card is pinned only if this number of lines remains for the text above it."""
-
-_CARD_LINES = 6
-"""A card that scrolls keeps at least the height of this number of lines."""
 
 _PAGE_KEYS: dict[int, int] = {Qt.Key.Key_PageDown: 1, Qt.Key.Key_PageUp: -1}
 
@@ -82,28 +79,11 @@ class StepArea(StretchingPageArea):
         self._arrange()
         self._show_task()
 
-    def keep_end_in_view(self, card: QWidget) -> None:
-        """If a card ends below the visible part, scroll only the card, so that the text above it stays."""
+    def scroll_to(self, first: QWidget, last: QWidget | None = None) -> None:
+        """Show the end of a widget, or of those from ``first`` to ``last``, but keep the beginning in view."""
         _lay_out(self)
-        layout = page.layout() if (page := self.widget()) else None
-        if isinstance(layout, QBoxLayout) and card.geometry().bottom() > self.height():
-            area = StretchingPageArea()
-            area.setAccessibleName(card.accessibleName())
-            area.setMinimumHeight(_CARD_LINES * card.fontMetrics().height())
-            area.setMaximumHeight(max(area.minimumHeight(), card.height()))
-            bar = area.verticalScrollBar()
-            bar.rangeChanged.connect(lambda _, end: bar.setValue(end))
-            # The large stretch leaves no room to the empty end of the page.
-            layout.insertWidget(layout.indexOf(card), area, stretch=1_000)
-            area.show_page(card)
-            area.show()
-            _lay_out(self)
-
-    def scroll_to(self, widget: QWidget) -> None:
-        """Show the end of a widget of the page, but keep its beginning in view."""
-        _lay_out(self)
-        bar, top = self.verticalScrollBar(), _top(self, widget)
-        lowest = top + widget.height() + 2 * _MARGIN - self.viewport().height()
+        bar, top, last = self.verticalScrollBar(), _top(self, first), last or first
+        lowest = _top(self, last) + last.height() + 2 * _MARGIN - self.viewport().height()
         bar.setValue(min(max(bar.value(), lowest), top))
 
     @property
@@ -124,12 +104,9 @@ class StepArea(StretchingPageArea):
         width = room.width() - self.verticalScrollBar().sizeHint().width()
         height = room.height() - _MARGIN
         for item in filter(None, map(layout.itemAt, range(layout.count()))):
-            other = item.widget()
-            if other is widget or item.isEmpty():
+            if item.widget() is widget or item.isEmpty():
                 continue
-            if isinstance(other, StretchingPageArea):
-                height -= other.maximumHeight()
-            elif item.hasHeightForWidth():
+            if item.hasHeightForWidth():
                 height -= item.heightForWidth(width)
             else:
                 height -= item.sizeHint().height()

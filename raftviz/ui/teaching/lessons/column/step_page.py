@@ -107,8 +107,9 @@ class StepPage(StepArea):
         self.pin(next_to_do(widgets))
         if (result := page.findChild(ResultCard)) and not shows_hint:
             self.scroll_to(result)
-        if run.current.is_done and (proof := page.findChild(ProofCard)):
-            self.keep_end_in_view(proof)
+        if run.current.is_done and not shows_hint and (proof := page.findChild(ProofCard)):
+            unfolded = next(widget for widget in widgets if not isinstance(widget, FoldedLines))
+            self.scroll_to(unfolded, proof)
         if run.lesson.is_challenge and (offer := page.findChild(QWidget, AGAINST_RAFT)):
             self.scroll_to(offer)  # A long list of moves stands above it.
         for line in page.findChildren(FoldedLine):
