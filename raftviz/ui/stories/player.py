@@ -119,7 +119,12 @@ class StoryPlayer(QObject):
     def show(self, *, at_end: bool = False) -> None:
         """Show the first or the last stop."""
         if (stops := self._stops) is not None:
-            stops.go_to(stops.last if at_end else stops.first)
+            self.show_stop(stops.last if at_end else stops.first)
+
+    def show_stop(self, number: int) -> None:
+        """Show the stop with this number."""
+        if (stops := self._stops) is not None:
+            stops.go_to(number)
             self.put_on_stage(stops.story.run)
             self._update_window()
 
@@ -230,9 +235,11 @@ class StoryPlayer(QObject):
         endings = stops.story.endings if stops and stops.is_at_conclusion else None
         if self.endings and not (endings and self.endings.yours is endings[0]):
             self._remove_endings()
-        if endings and not self.endings:
+        if stops and endings and not self.endings:
             is_slide = controller.session.spoilers.is_slide
-            self.endings = EndingsView(self._stage, endings, is_slide=is_slide)
+            self.endings = EndingsView(
+                self._stage, endings, stops.story.explanation, is_slide=is_slide
+            )
             self.endings.cover()
         if stops and (caption := stops.sentence or _NO_WORDS) != controller.caption:
             controller.show_caption(caption)

@@ -1,5 +1,7 @@
 """What must stay secret while the questions of a step are open."""
 
+import attrs
+
 from raftviz.core.sim.decisions.compared_entries import compared_entries
 from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.history import History
@@ -16,7 +18,7 @@ from raftviz.teaching.lessons.model.pointing import (
 )
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_of
-from raftviz.teaching.lessons.running.step_progress import StepProgress
+from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
 
 
 def open_questions(progress: StepProgress) -> dict[int, Question]:
@@ -117,6 +119,14 @@ def secrecy_of(
     if is_reached:
         return secrecy.known_until(progress.position.count, int(progress.position.time_us))
     return secrecy
+
+
+def secrecy_after(answer: Answer, progress: StepProgress, servers: int, level: Details) -> Secrecy:
+    """Return what the story of an answer must not show. It is the same if the question stays open."""
+    answered = progress.copy()
+    if progress.question is answer.question:
+        answered.answers[progress.block_index] = attrs.evolve(answer, is_revealed=True)
+    return secrecy_of(answered, servers, level, shows_past=True)
 
 
 def _needs_messages(progress: StepProgress, servers: int) -> bool:

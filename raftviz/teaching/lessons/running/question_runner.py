@@ -61,7 +61,7 @@ class QuestionRunner:
         made.asked_us = asked_at.time_us
         self._guard.check_answer(self._progress.number, step, made)
         is_mistake = made.is_own and not made.is_right and made.departure is None
-        if may_retry and question.allows_retry and is_mistake and correct.value is not None:
+        if may_retry and step.allows_retry(question) and is_mistake and correct.value is not None:
             moves = step.log.plus("answer", asked_at, asked_at, value).moves
             step.wrong_tries += (WrongTry(step.answers.pop(step.block_index), moves),)
             return None

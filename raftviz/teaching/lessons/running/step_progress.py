@@ -208,6 +208,8 @@ class StepProgress:
     """The index of the block at which the lesson has left the student's detour for the solutions, or None."""
     tells_return: bool = False
     """Whether this return replaces a picture that the student has just made, and so needs a note."""
+    played_over_moves: int | None = None
+    """The index of the block after the latest ``{play}`` that has taken back moves of the student."""
     question_departure: Departure | None = None
     """How the cluster differs from what the open question assumes, or None."""
     position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)
@@ -276,6 +278,18 @@ class StepProgress:
             for wrong_try in self.wrong_tries
             if wrong_try.answer.question.id == question.id
         ]
+
+    def allows_retry(self, question: Question) -> bool:
+        """Return whether a question stays open after a wrong answer. A decision does so once, if a choice remains."""
+        if isinstance(question, DecisionQuestion) and question.decision:
+            remaining = len(question.decision.answers) - 1
+            return remaining > 1 and not self.tried(question)
+        return question.allows_retry
+
+    def first_try(self, question: Question) -> Answer | None:
+        """Return the first wrong answer after which this question stayed open, or None."""
+        answers = (wrong_try.answer for wrong_try in self.wrong_tries)
+        return next((answer for answer in answers if answer.question.id == question.id), None)
 
     def is_revealed(self, at: int) -> bool:
         """Return whether the student sees the correct answer to the question with the index ``at``."""

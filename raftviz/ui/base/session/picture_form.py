@@ -109,6 +109,15 @@ class PictureForm(AnswerForm):
         if self.none_button:  # Dashed like the objects. A plain row would look like a filled field.
             set_style_property(self.none_button, "candidate", "true")
 
+    def rule_out(self, answer: float) -> None:
+        """Mark an answer as tried, so that it cannot be given again."""
+        self._question = attrs.evolve(self._question, tried=self.answers.objects(answer))
+        if self.none_button and answer == self.answers.none:
+            self.none_button.setEnabled(False)
+            self.none_button.setAccessibleName(f"{self.none_button.text()}, wrong")
+            self.none_button.setText(f"✗ {self.none_button.text()}")
+        self._show_mark()
+
     def _toggle(self, picked: Picked) -> None:
         own = self.answers.values[picked]
         if self.answers.several:

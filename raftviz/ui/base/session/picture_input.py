@@ -79,6 +79,7 @@ class PictureInput:
             judged = question.marked | question.correct
             return {picked: verdict for picked in judged if (verdict := question.verdict(picked))}
         marks: dict[Picked, AnswerMark] = dict.fromkeys(question.candidates, "candidate")
+        marks |= dict.fromkeys(question.tried, "wrong")
         for picked in question.marked:
             if question.reach == "from":
                 marks |= dict.fromkeys(question.reached_by(picked), "deleted")
@@ -108,7 +109,8 @@ class PictureInput:
         """The candidates of an open question that this widget shows, in the order of the arrow keys."""
         if self.question is None or self.question.correct is not None:
             return []
-        own = (picked for picked in self.question.candidates if isinstance(picked, self.kinds))
+        untried = self.question.candidates - self.question.tried
+        own = (picked for picked in untried if isinstance(picked, self.kinds))
         return sorted(
             own, key=lambda picked: (not isinstance(picked, PickedServer), attrs.astuple(picked))
         )

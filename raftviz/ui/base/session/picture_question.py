@@ -26,6 +26,7 @@ class PictureQuestion:
       belongs to the receiver.
     - ``choose``: the function that a click calls with the candidate.
     - ``marked``: the objects that the user has chosen.
+    - ``tried``: the objects of an earlier, wrong answer. They cannot be chosen again.
     - ``reach``: whether an entry also stands for all later entries of its log, or for all earlier ones.
     - ``correct``: after the answer, the right objects. Then the marks show verdicts, and clicks do nothing.
     - ``leave``: the function that Tab calls on the stage. Its argument is false for Shift+Tab.
@@ -37,15 +38,16 @@ class PictureQuestion:
     reach: Reach = "one"
     correct: frozenset[Picked] | None = None
     leave: Callable[[bool], object] = lambda _: None
+    tried: frozenset[Picked] = frozenset()
 
     def can_choose(self, picked: Picked | None) -> bool:
         """Return whether a click on an object changes a mark."""
-        return self.correct is None and picked in self.candidates
+        return self.correct is None and picked in self.candidates - self.tried
 
     def verdict(self, picked: Picked) -> Verdict | None:
         """Return how the answer has judged an object, or None if it is neither marked nor right."""
         if self.correct is None:
-            return None
+            return "wrong" if picked in self.tried else None
         if picked in self.marked:
             return "right" if picked in self.correct else "wrong"
         return "missed" if picked in self.correct else None

@@ -98,6 +98,10 @@ class WindowStudent:
                 yield from (f"{name}-{part}" for part in self._watching(review))
                 self._lessons.side_trips.close()
                 yield f"{name}-return"
+                if self._run.current.block_index == detour.block and self._run.shown_decision:
+                    self._lessons.steps.answer(self._run.shown_decision.right)
+                    self._lessons.side_trips.close()
+                    yield f"{name}-second-try"
             return
 
     def _doing_step(self, detour: _Detour | None = None) -> Iterator[str]:
@@ -209,6 +213,7 @@ class WindowStudent:
         self._lessons.steps.answer(answer)
         if review := self._lessons.side_trips.review:
             review.finish_search()
+            review.rest()
         self._wait(question.within_us)
         if answer == right and run.current.block_index == block:
             raise ScriptError("in the window, this question cannot be answered", question.line)
@@ -219,12 +224,15 @@ class WindowStudent:
         return [answer for answer in choices if not question.accepts(answer, right)]
 
     def _watching(self, review: StoryPlayer) -> Iterator[str]:
-        """Watch the scenes after the student's wrong decision. The last one shows both endings."""
+        """Watch the scenes after the student's wrong decision, and then both endings."""
         assert review.story is not None
         review.show()
         for number in range(review.story.moves):
             self._controller.travel(partial(review.story.run.finish, number))
             yield f"scene-{number + 1}"
+        if not review.is_finished:
+            review.show(at_end=True)
+            yield "endings"
 
     # Play
 

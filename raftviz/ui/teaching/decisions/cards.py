@@ -134,6 +134,15 @@ def verdict_label(line: str, *, is_right: bool | None = None) -> QLabel:
     return label
 
 
+def decision_verdict(decision: OpenDecision, answer: int, line: str = "") -> QLabel:
+    """Return the verdict on a decision, by default with the answer. Only an unsafe answer is red."""
+    line = line or words.verdict_line(decision, answer)
+    label = verdict_label(line, is_right=words.verdict_sign(decision, answer))
+    if not (decision.is_right(answer) or decision.is_unsafe(answer)):
+        label.setProperty("tone", "strong")
+    return label
+
+
 class VerdictCard(QWidget):
     """Says whether an answer is right, unsafe, harmless or too careful.
 
@@ -144,8 +153,7 @@ class VerdictCard(QWidget):
         self, decision: OpenDecision, answer: int, *, explains: bool, note: str = ""
     ) -> None:
         super().__init__()
-        is_right = words.verdict_sign(decision, answer)
-        self.title = verdict_label(words.verdict_line(decision, answer), is_right=is_right)
+        self.title = decision_verdict(decision, answer)
         reason = str(words.verdict_text(decision)) if explains else ""
         self.reason = text_label(reason, scale=EXPLANATION_SCALE)
         notes = [text_label(note, tone="accent", scale=READING_SCALE)] if note else []

@@ -15,6 +15,8 @@ from raftviz.ui.stories.story import SideStory
 
 WATCH = "Watch what this causes"
 SKIP = "Skip to the end"
+BOTH_ENDINGS = "Show both endings"
+SAME_BAD_LUCK = "Show the same bad luck with Raft's answer"
 
 
 class GrowingStory(QWidget):
@@ -59,13 +61,12 @@ class ConsequenceView(QWidget):
         go_on: Callable[[], object],
         *conclusion: QWidget,
         go_on_text: str = "Continue",
-        endings_text: str = "Show both endings",
         verdict: QWidget | None = None,
         tells_moves: bool = True,
     ) -> None:
         super().__init__()
         self._review, self._go_on, self._conclusion = review, go_on, conclusion
-        self._go_on_text, self._endings_text = go_on_text, endings_text
+        self._go_on_text = go_on_text
         self._verdicts, self._tells_moves = [verdict] if verdict else [], tells_moves
         self.story = GrowingStory()
         self.main = WrappingButton("")
@@ -87,13 +88,13 @@ class ConsequenceView(QWidget):
             self._review.go_on()
 
     def _button_text(self, story: SideStory) -> str:
-        review = self._review
+        review, endings = self._review, SAME_BAD_LUCK if story.has_bad_luck else BOTH_ENDINGS
         if review.is_finished:
             return self._go_on_text
         if review.is_at_turn:
-            return self._endings_text if story.run.turning_stop == story.moves else "Play the rest"
+            return endings if story.run.turning_stop == story.moves else "Play the rest"
         if not review.has_begun:
-            return self._endings_text if story.skips_moves else WATCH
+            return endings if story.skips_moves else WATCH
         if story.turning_texts and not review.has_turned:
             return "Skip to the first difference"
         return SKIP

@@ -1,16 +1,23 @@
 """Finds the story of a student's decision, and gives it to a player."""
 
+import copy
+
 import attrs
 
+from raftviz.core.explain.decision_text import answer_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.teaching.lessons.running.open_questions import secrecy_after
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import Continuation, find_consequence
 from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.played_consequence import UNCOVERED, of_decision
 
 
@@ -34,10 +41,56 @@ def show_review(
 ) -> StoryPlayer:
     """Show the whole cluster at the decision, and then play its story. The caller must close the player."""
     home, player = context.controller.own_session, StoryPlayer(context, context.window)
-    # The open session can already contain Raft's answer, which the student has not given.
-    paused = Continuation((Scene(None, int(start.time_us)),), ("",), "")
-    me = decision.server.id
-    player.put_on_stage(ContinuationSession.of_continuation(home, start, paused, "", me))
+    player.put_on_stage(_still_picture(home, decision, start))
     context.controller.show_caption(UNCOVERED)
     player.find(decision_story(home, decision, start, answer), lambda _: player.play())
     return player
+
+
+def _still_picture(home: Session, decision: OpenDecision, start: Cursor) -> Session:
+    """Return the cluster at a decision. ``home`` can contain Raft's answer, which the student has not given."""
+    paused = Continuation((Scene(None, int(start.time_us)),), ("",), "")
+    return ContinuationSession.of_continuation(home, start, paused, "", decision.server.id)
+
+
+def review_mistake(
+    player: StoryPlayer, run: LessonRun, mistake: Answer, *, is_corrected: bool
+) -> None:
+    """Play a wrong decision of a lesson up to its outcome.
+
+    If a second try has corrected the mistake, wait at the decision, from where the endings come next.
+    """
+    assert mistake.decision is not None
+    # An open question hides what the story must show, such as commits.
+    home, spoilers = copy.copy(run.session), run.session.spoilers
+    secrecy = secrecy_after(mistake, run.current, run.lesson.servers, spoilers.details)
+    home.spoilers = attrs.evolve(spoilers, of_lesson=lambda: secrecy)
+
+    def begin(_: SideStory) -> None:
+        player.show_stop(0)
+        if not is_corrected:
+            player.play()
+
+    is_open = run.current.question is mistake.question
+    player.put_on_stage(_still_picture(home, mistake.decision, mistake.asked_at))
+    player.find(_mistake_story(home, mistake, is_open=is_open, is_corrected=is_corrected), begin)
+
+
+def _mistake_story(
+    home: Session, mistake: Answer, *, is_open: bool, is_corrected: bool
+) -> StorySearch:
+    """While the question ``is_open`` for a second try, the story lacks Raft's ending."""
+    decision, start, answer = mistake.decision, mistake.asked_at, int(mistake.value)
+    assert decision is not None
+    found = yield from find_consequence(home.checker, start, decision, answer)
+    name = "your first answer" if is_corrected else "your answer"
+    story = of_decision(home, start, decision, found, name)
+    story.run.turning_stop = story.moves
+    opening = story.opening if story.has_premise else ""
+    if is_corrected:
+        opening = f"Your first answer was “{answer_text(decision, answer)}”. {opening}".strip()
+    if is_open:
+        story = attrs.evolve(story, endings=None, outcome=found.yours.ending)
+    return attrs.evolve(
+        story, opening=opening, skips_moves=is_corrected, has_bad_luck=found.kind == "harm"
+    )

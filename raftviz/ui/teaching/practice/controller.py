@@ -4,6 +4,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Generator
 from functools import partial
+from itertools import chain
 
 from PySide6.QtCore import QObject, Signal
 
@@ -151,7 +152,8 @@ class PracticeController(QObject):
         if not (run and drawn and self.sitting and self._lessons.series is self):
             return
         step, now_s = run.current, int(self.wall_clock())
-        if answer := next(iter(step.answers.values()), None):
+        first_tries = (wrong_try.answer for wrong_try in step.wrong_tries)
+        if answer := next(chain(first_tries, step.answers.values()), None):
             if isinstance(drawn, Round):
                 review = review_of(drawn, None if answer.by_lesson else int(answer.value), now_s)
             else:

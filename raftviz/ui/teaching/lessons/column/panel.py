@@ -317,6 +317,8 @@ class LessonPanel(View):
 
     @property
     def _play_text(self) -> str:
+        if self.lessons.side_trips.decided:
+            return ""
         if text := self.lessons.steps.reading_text:
             return text
         return ("Pause" if self.lessons.tasks.is_playing else "Play") if self._plays else ""
@@ -412,7 +414,8 @@ class LessonPanel(View):
         is_on_line = isinstance(self.window().focusWidget(), FoldedLine)
         if had_focus and self._page.shown != before and not is_on_line:
             # The new page has replaced the widget with the focus.
-            if run.current.is_done or self.lessons.steps.reading_text:
+            can_go_on = run.current.is_done or self.lessons.steps.reading_text
+            if can_go_on and self.buttons.on.isEnabled():
                 self.buttons.on.setFocus()
             elif not self._page.contains_focus:
                 self._page.setFocus()
@@ -518,5 +521,7 @@ class LessonPanel(View):
             self.buttons.back.setEnabled(run.number > item.steps[0])
         is_main = not self.lessons.side_trips.review  # A side trip has its own main button.
         set_style_property(self.buttons.on, "primary", "true" if is_main else "false")
-        if self._is_finished:
+        if self.lessons.side_trips.decided:
+            self.buttons.on.setEnabled(False)
+        elif self._is_finished:
             self.buttons.on.setEnabled(True)

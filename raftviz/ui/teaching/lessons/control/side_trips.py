@@ -35,6 +35,9 @@ class SideTrips(QObject):
         self._belief = ""
         self.is_away = False
         """Whether the stage shows the review."""
+        self.decided: Answer | None = None
+        """The decision whose review plays before Raft's answer. Its question can still be open."""
+        self._unlucky: Answer | None = None
         context.controller.edited.connect(self._withdraw_offer)
         active.view.step_left.connect(self.close)
         active.closed.connect(self.close)
@@ -50,8 +53,33 @@ class SideTrips(QObject):
     def _belongs_to(self, answer: "Answer") -> bool:
         return self._answer is not None and self._answer.question is answer.question
 
+    def play_mistake(self, answer: "Answer") -> None:
+        """Play a wrong decision. For a right second try, lead to the endings of the first one."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.decisions.review import review_mistake
+
+        run, controller = self._active.run, self._context.controller
+        assert run is not None
+        mistake = run.current.first_try(answer.question) if answer.is_right else answer
+        assert mistake is not None
+        self.close()
+        controller.ask_on_picture(None)
+        review = StoryPlayer(self._context, self, "Return to the lesson")
+        review_mistake(review, run, mistake, is_corrected=answer.is_right)
+        self.decided = answer
+        self._begin(review, answer, "")
+        # The update stores the answer before the first frame, but it also pauses the story.
+        is_playing = review.has_begun
+        self._active.update()
+        if is_playing:
+            review.play()
+
+    def had_bad_luck(self, answer: "Answer") -> bool:
+        """Return whether the student has just left a story with bad luck about this answer."""
+        return self._unlucky is answer
+
     def offer(self, answer: "Answer") -> None:
-        """Search for what a wrong decision causes, while the student reads its verdict."""
+        """In a test, search for what a wrong decision causes, while the student reads its verdict."""
         from raftviz.ui.stories.player import StoryPlayer
         from raftviz.ui.teaching.decisions.review import decision_story
 
@@ -78,6 +106,9 @@ class SideTrips(QObject):
         self.close()
         if not run.passages.opened:
             run.reveals.show_stop(answer)
+        if not (answer.is_right or run.lesson.is_test or run.is_slide):
+            self.play_mistake(answer)
+            return
         review = show_review(self._context, answer.decision, answer.asked_at, int(answer.value))
         self._begin(review, answer, "")
 
@@ -131,9 +162,21 @@ class SideTrips(QObject):
     def close(self) -> None:
         """End the review, and show the lesson's cluster."""
         review, self.review, self.is_away = self.review, None, False
+        decided, self.decided = self.decided, None
         if review is not None:
+            if decided and review.story and review.story.has_bad_luck:
+                self._unlucky = decided
             review.close()
             self.changed.emit()
+
+    def continue_review(self) -> None:
+        """Do what the main button of the review does."""
+        if (review := self.review) is None or review.is_finished:
+            self.close()
+        elif review.is_searching:
+            review.finish_search()
+        else:
+            review.go_on()
 
     def go_on(self) -> None:
         """Leave the previous answer. If the next passage waits, show it with its picture."""

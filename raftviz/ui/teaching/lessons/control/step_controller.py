@@ -33,6 +33,14 @@ Loss = Literal["solution", "skip", "back", "vote"]
 """How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
 
 
+def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
+    """Return whether the story of a wrong decision comes before Raft's answer, also after a second try."""
+    if run.is_slide or run.lesson.is_test or answer.decision is None:
+        return False
+    has_erred = not answer.is_right or bool(run.current.tried(answer.question))
+    return has_erred and answer.is_own and answer.departure is None
+
+
 class StepController(QObject):
     """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
 
@@ -113,10 +121,18 @@ class StepController(QObject):
             return
         has_one_try = run.is_slide or run.lesson.is_test or self.follows_page()
         answer = run.questions.answer(value, poll, may_retry=not has_one_try)
-        if answer is None:
+        given = answer or run.current.wrong_tries[-1].answer
+        if _plays_mistake(run, given):
+            if answer is not None:
+                run.reveals.show_stop(answer)
+            self._side_trips.play_mistake(given)
+        elif answer is None:
             self._active.update()
             self._controller.refresh()
-            return
+        else:
+            self._reveal(run, answer)
+
+    def _reveal(self, run: "LessonRun", answer: "Answer") -> None:
         run.reveals.expect(answer)
         is_decision = answer.decision is not None
         if is_decision:  # The lesson may already wait at the next decision.
@@ -188,6 +204,8 @@ class StepController(QObject):
             return ""
         if run.passages.opened:
             return RETURN
+        if self._side_trips.decided:
+            return CONTINUE
         waits = run.passages.waits or run.reveals.approached or run.solution_waits
         return CONTINUE if waits else ""
 
@@ -199,6 +217,8 @@ class StepController(QObject):
             self._side_trips.close()
             run.passages.close()
             self._show_passage()
+        elif self._side_trips.decided:
+            self._side_trips.continue_review()
         elif run.solution_waits and not (run.passages.waits or run.reveals.approached):
             self._show(lambda run: run.continue_solution())
         elif not self.skip_to_verdict():

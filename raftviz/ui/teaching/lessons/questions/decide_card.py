@@ -3,19 +3,23 @@
 from functools import partial
 
 from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.decision_text import answer_line
+from raftviz.core.explain.decision_text import answer_line, verdict_text, verdict_title
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
+from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.session.picture_form import PictureForm
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button
-from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, TASK_SCALE
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, PROSE_SCALE, TASK_SCALE, text_label
 from raftviz.ui.teaching.decisions.cards import (
     DecisionCard,
     VerdictCard,
+    decision_verdict,
     verdict_label,
     what_if_links,
 )
@@ -27,6 +31,10 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
 
 FOLLOWS_RAFT = "The picture follows Raft's answer, not yours."
+GOES_ON = "The lesson goes on with Raft's answer."
+WITHOUT_BAD_LUCK = "The lesson goes on with Raft's answer, and without the bad luck."
+DECIDE_AGAIN = "Decide again"
+CONTINUE_WITH_RAFT = "Continue with Raft's answer"
 
 
 def decide_card(
@@ -47,7 +55,10 @@ def decide_card(
         return None
     if lessons.audience.polling or run.is_demonstrating:
         return None
-    return DecideCard(question, lessons, controller, theme)
+    card = DecideCard(question, lessons, controller, theme)
+    if first := step.first_try(question):
+        card.add_first_try(first, lessons)
+    return card
 
 
 class DecideCard(QuestionCard):
@@ -75,6 +86,58 @@ class DecideCard(QuestionCard):
         self.add_note(lessons, question, None)
         lessons.active.closed.connect(self.form.withdraw)
 
+    def add_first_try(self, first: Answer, lessons: LessonController) -> None:
+        """Mark the answer that the student has tried, and offer its story again."""
+        if isinstance(self.form.form, PictureForm):
+            self.form.form.rule_out(first.value)
+        link = link_button("Watch again", partial(lessons.side_trips.play_mistake, first))
+        link.setProperty("inline", "true")
+        verdict = decision_verdict(self.form.decision, int(first.value))
+        self.add(verdict, (link, 0, Qt.AlignmentFlag.AlignLeft))
+
+
+class MistakeCard(QuestionCard):
+    """Replaces the step while a wrong decision plays. Raft's reason and rule wait for both endings.
+
+    ``answer`` is the wrong answer, or a right second try.
+    """
+
+    def __init__(
+        self, answer: Answer, run: LessonRun, lessons: LessonController, theme: Theme
+    ) -> None:
+        question, decision, trips = answer.question, answer.decision, lessons.side_trips
+        assert decision is not None
+        assert trips.review is not None
+        super().__init__("", answered_question(question, lessons, theme))
+        self.remove_box()
+        self.is_finished, wrong = True, int(answer.value)
+        if answer.is_right:
+            self.add(decision_verdict(decision, int(answer.value)))
+            wrong = int(run.current.tried(question)[0])
+        else:
+            self.add(verdict_label(answer_line(answer_words(question, answer.value))))
+        self.add_note(lessons, question, answer)
+        conclusion, text = list[QWidget](), DECIDE_AGAIN
+        if answer.is_revealed:
+            reason = text_label(str(verdict_text(decision)), scale=PROSE_SCALE)
+            conclusion = [reason, *rule_widgets(change_of(decision, wrong), run, lessons)]
+            text = CONTINUE_WITH_RAFT
+        verdict = decision_verdict(decision, wrong, f"✗ {verdict_title(decision, wrong)}.")
+        self.add(
+            ConsequenceView(
+                trips.review, trips.close, *conclusion, go_on_text=text, verdict=verdict
+            )
+        )
+
+
+def _picture_note(answer: Answer, run: LessonRun, lessons: LessonController) -> str:
+    """Say how the picture differs from the student's answer, or from its story."""
+    if lessons.side_trips.had_bad_luck(answer):
+        return WITHOUT_BAD_LUCK
+    if answer.is_right:
+        return ""
+    return FOLLOWS_RAFT if run.lesson.is_test or run.is_slide else GOES_ON
+
 
 class DecidedCard(QuestionCard):
     """Judges the student's decision when its message has arrived. It tells the side trip, or offers it."""
@@ -95,7 +158,7 @@ class DecidedCard(QuestionCard):
             self.add(verdict_label(answer_line(question.words(answer.value))))
             return
         self.is_finished, explains = True, not lessons.side_trips.is_away
-        note = FOLLOWS_RAFT if explains and not answer.is_right else ""
+        note = _picture_note(answer, run, lessons) if explains else ""
         verdict = VerdictCard(decision, int(answer.value), explains=explains, note=note)
         self.verdict = verdict.title
         self.add(verdict)
@@ -104,8 +167,8 @@ class DecidedCard(QuestionCard):
         self.add_note(lessons, question, answer)
         if review := lessons.side_trips.review_of(answer):
             rule = rule_widgets(change_of(decision, int(answer.value)), run, lessons)
-            text = "Continue with Raft's answer"
-            self.add(4, ConsequenceView(review, lessons.side_trips.go_on, *rule, go_on_text=text))
+            go_on = lessons.side_trips.go_on
+            self.add(4, ConsequenceView(review, go_on, *rule, go_on_text=CONTINUE_WITH_RAFT))
             return
         show = partial(lessons.side_trips.show, answer)
         if not answer.is_right:
