@@ -29,6 +29,7 @@ from raftviz.teaching.lessons.running.explanations import (
 from raftviz.teaching.lessons.running.open_questions import secrecy_of
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 
 VISIBLE_ANSWER = "the screen already shows the answer; ask what an action or an event will change"
 
@@ -93,12 +94,22 @@ def check_answers(run: LessonRun) -> Iterator[LessonFault]:
             option = question.options[int(value)]
             message = f"the answer “{option.text}” is correct; delete “believes: {option.belief}”"
             yield LessonFault(option.line, message)
+        yield from _check_ideas(answer, run)
         if answer.correct.is_visible and _is_on_screen(question, run):
             yield LessonFault(question.line, VISIBLE_ANSWER + _without_until(question))
         end = min(answer.count, len(answer.branch))
         scene = StateCursor(run.session.history, answer.branch, end)
         for message in wrong_numbers(question, answer, scene):
             yield LessonFault(question.line, message)
+
+
+def _check_ideas(answer: Answer, run: LessonRun) -> Iterator[LessonFault]:
+    for at, option in enumerate(answer.question.options):
+        if option.idea and at == answer.correct.value:
+            message = f"the answer “{option.text}” is correct; delete its “believes”"
+            yield LessonFault(option.line, message)
+        elif option.idea and (error := idea_error(option.idea, run.session, answer.asked_at)):
+            yield LessonFault(error.line, error.message)
 
 
 def wrong_numbers(question: Question, answer: Answer, scene: StateCursor) -> Iterator[str]:

@@ -24,6 +24,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.teaching.lessons.model.blocks import Block
+from raftviz.teaching.lessons.model.ideas import WrongIdea
 
 _DECIDED_MESSAGES = (
     AppendEntriesRequest,
@@ -48,6 +49,8 @@ class Option:
     """If the answer is wrong, this can explain why, for example what the chosen code would do."""
     source: str = attrs.field(default="", kw_only=True, repr=False, eq=False)
     """The text as it stands in a file, with its escapes."""
+    idea: WrongIdea | None = attrs.field(default=None, kw_only=True, repr=False, eq=False)
+    """If the answer is wrong, the author's run in which it fails. It replaces a ``belief``."""
 
 
 @attrs.frozen
@@ -197,6 +200,11 @@ class Question(Block):
         """Return the variant of Raft in which this wrong answer would be correct, or an empty text."""
         at = int(answer)
         return self.options[at].belief if 0 <= at < len(self.options) else ""
+
+    def idea(self, answer: float) -> WrongIdea | None:
+        """Return the author's run in which this wrong answer fails, or None."""
+        at = int(answer)
+        return self.options[at].idea if 0 <= at < len(self.options) else None
 
     def why_wrong(self, answer: float) -> str:
         """Return the explanation why this answer is wrong, or an empty text."""

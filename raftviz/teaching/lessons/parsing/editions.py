@@ -27,6 +27,7 @@ _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _SETTING_FOR_LISTS = re.compile(
     r"(?:title|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
 )
+_ONLY_SHOWN = ("hint", "notes", "proof", "attempt", "labels", "idea")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
@@ -82,7 +83,7 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
             )
         elif found := _DIRECTIVE.match(line):
             fence, name = found[1], found[2].lower()
-            is_kept, rest = name not in ("hint", "notes", "proof", "attempt", "labels"), found[3]
+            is_kept, rest = name not in _ONLY_SHOWN, found[3]
             if name in ("predict", "point", "decide", "until", "play", "sliders"):
                 rest = ""
             yield f"{{{name}}} {rest}" if is_kept else ""

@@ -55,6 +55,7 @@ from raftviz.teaching.lessons.model.blocks import (
     ViewDirective,
     WritingTask,
 )
+from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
 from raftviz.teaching.lessons.model.need_words import booked_names
 from raftviz.teaching.lessons.model.paper_text import on_paper
@@ -74,6 +75,7 @@ from raftviz.teaching.lessons.parsing.drawn_bug import (
     without_name,
 )
 from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
+from raftviz.teaching.lessons.parsing.idea_parser import read_idea
 from raftviz.teaching.lessons.parsing.label_parser import LABEL_FORM, read_labels, split_labels
 from raftviz.teaching.lessons.parsing.outline import (
     QUESTION_ID,
@@ -191,6 +193,8 @@ class _LessonReader:
     servers: int = 0
     proof_lines: int = 0
     decision_ids: Counter[str] = attrs.field(factory=Counter)
+    ideas: dict[str, WrongIdea] = attrs.field(factory=dict)
+    """The ideas above the next question, by their names."""
 
     def start(
         self, head: FrontMatter, seed: int | None
@@ -281,11 +285,21 @@ class _LessonReader:
                 yield self._text(Prose, text, begin + 1)
             elif self._is_for_drawn_bug(directive):
                 block = self._block(directive)
+                if isinstance(block, WrongIdea):
+                    continue
                 if isinstance(block, SliderBlock) and directive.rest:
                     yield self._text(Prose, directive.rest, directive.line)
                 yield block
                 if isinstance(block, SliderTask):
                     yield SliderBlock(block.line, block.study)
+        self._forget_ideas(())
+
+    def _forget_ideas(self, used: Collection[WrongIdea | None]) -> None:
+        for name, idea in self.ideas.items():
+            if idea not in used:
+                sentence = f"no answer names this idea; add `believes: {name}` to the next question"
+                self.add_mistake(sentence, idea.line)
+        self.ideas = {}
 
     def _text(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
@@ -526,10 +540,18 @@ class _LessonReader:
     def point(self, directive: Directive) -> Block:
         return parse_point(directive, self.servers, self.links)
 
+    def idea(self, directive: Directive) -> Block:
+        if directive.rest in self.ideas:
+            raise directive.error(f"two ideas have the name “{directive.rest}”; rename one of them")
+        self.ideas[directive.rest] = read_idea(directive, self.draft)
+        return self.ideas[directive.rest]
+
     def predict(self, directive: Directive) -> Block:
-        return parse_question(
-            directive, self.servers, self.candidates, self.hidden_variant, self.links
+        question = parse_question(
+            directive, self.servers, self.candidates, self.hidden_variant, self.links, self.ideas
         )
+        self._forget_ideas([option.idea for option in question.options])
+        return question
 
 
 def _lines_of(token: Token) -> list[int]:
@@ -633,6 +655,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     "futures": (_LessonReader.futures, "a sentence that tells the student what to do", ""),
     "sliders": (_LessonReader.sliders, "", ""),
     "predict": (_LessonReader.predict, "the text of the question", ""),
+    "idea": (_LessonReader.idea, "a name, such as “all-servers”", ""),
     "decide": (_LessonReader.decide, "", ""),
     "point": (_LessonReader.point, "the text of the question", ""),
     "write": (_LessonReader.write, "the name of a rule, such as “may_vote”", ""),

@@ -30,6 +30,7 @@ from raftviz.core.sim.state_view import StateView
 from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.variants import PROGRESS, VARIANTS
 from raftviz.teaching.lessons.markup.escapes import unescaped
+from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.parsing.bug_questions import code_options, rule_options
 from raftviz.teaching.lessons.parsing.directive import Directive
@@ -79,14 +80,15 @@ def parse_question(
     candidates: Sequence[str],
     hidden_variant: str,
     links: dict[tuple[str, str], int],
+    ideas: Mapping[str, WrongIdea] | None = None,
 ) -> Question:
     """Parse a question. Raises ScriptError if the question has an error.
 
     ``servers`` is the number of servers in the lesson. If students must find a hidden bug,
     ``hidden_variant`` is this bug, and ``candidates`` are all bugs that it could be. The function adds
-    links and probable mistakes to ``links``.
+    links and probable mistakes to ``links``. Answers can name the ``ideas``.
     """
-    parser = QuestionParser(directive, servers, links)
+    parser = QuestionParser(directive, servers, links, ideas=ideas)
     if "answers" in parser.settings:
         question = parser.question_about_bug(candidates, hidden_variant)
         return attrs.evolve(question, allows_retry=True)
@@ -168,10 +170,12 @@ class QuestionParser:
         servers: int,
         links: dict[tuple[str, str], int],
         known: Collection[str] = _SETTINGS,
+        ideas: Mapping[str, WrongIdea] | None = None,
     ) -> None:
         self.directive = directive
         self.servers = servers
         self.links = links
+        self.ideas = ideas or {}
         lines = _joined_lines(directive)
         self.options = [(at, line) for at, line in enumerate(lines) if _OPTION_START.match(line)]
         """The lines with the possible answers, and their indexes in the directive."""
@@ -349,8 +353,11 @@ class QuestionParser:
             sentence = f"the answer “{match['text']}” has a setting twice, and only the last one counts; join them"
             self.links.setdefault(("mistake", sentence), directive.line_at(at))
         belief = settings.get("believes:", "").strip()
+        if idea := self.ideas.get(belief):
+            belief = ""
         if belief and belief not in VARIANTS:
-            raise directive.unknown("variant", belief, VARIANTS, at)
+            kind = "idea or variant" if self.ideas else "variant"
+            raise directive.unknown(kind, belief, [*self.ideas, *VARIANTS], at)
         if belief and VARIANTS[belief].violates == PROGRESS:
             message = (
                 f"the variant “{belief}” only makes the cluster slower; “believes” needs a variant that "
@@ -359,4 +366,4 @@ class QuestionParser:
             raise directive.error(message, at)
         because = settings.get("because:", "").strip()
         text, line = match["text"], directive.line_at(at)
-        return Option(unescaped(text), condition, line, belief, because, source=text)
+        return Option(unescaped(text), condition, line, belief, because, source=text, idea=idea)
