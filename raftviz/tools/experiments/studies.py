@@ -29,6 +29,8 @@ STUDY_WORDS = ("slider", "show", "measure", "timers", "seeds", "prepare", "goal"
 _TYPICAL_SEEDS = {"latency": 1, "split-votes": 504, "pre-vote": 23}
 """For each ready study that depends on chance, a seed whose results are near the medians of its curve."""
 
+_ELECTION_SETTINGS = frozenset({"latency", "election_timeout", "pre_vote", "check_quorum"})
+
 _COMPARISONS = {
     "<=": operator.le,
     "<": operator.lt,
@@ -82,6 +84,15 @@ class SliderStudy:
         if varies_clients or _has_clients(self.scenario):
             return "tickets", "requests"
         return "leader", "elections"
+
+    @property
+    def is_about_elections(self) -> bool:
+        """Whether the study shows timers, and neither varies nor counts the messages of a leader."""
+        return (
+            self.shows_timers
+            and all(slider.setting in _ELECTION_SETTINGS for slider in self.sliders)
+            and {"requests", "messages"}.isdisjoint(self.measures)
+        )
 
     @property
     def title(self) -> str:

@@ -18,20 +18,21 @@ from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
-from raftviz.ui.stage.timeline import marker_painter
+from raftviz.ui.stage.timeline import marker_painter, scene
 from raftviz.ui.stage.timeline.hit_test import mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import Pill, Word
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import ActionMark, Arrows, TimelinePicture
+from raftviz.ui.stage.timeline.scene import ActionMark, Arrows, TimelinePicture, legs_in
+from raftviz.ui.stage.timeline.shown_messages import election_legs, heartbeats_fit
 
 
 class FixedTimeline:
     """The timeline of a branch from ``start_us`` to ``end_us``. Its axis counts from ``start_us``.
 
     If ``timers`` is True, it shows election timers. If the simulation stopped before ``end_us``,
-    ``head_us`` is the time at which it stopped.
+    ``head_us`` is the time at which it stopped. ``only_elections`` omits the messages that explain no election.
     """
 
     def __init__(
@@ -42,12 +43,15 @@ class FixedTimeline:
         end_us: int,
         *,
         timers: bool = False,
+        only_elections: bool = False,
         head_us: int = NEVER,
     ) -> None:
         self._index = TimelineIndex(history, branch)
         self._index.extend(branch.count_at(end_us))
         self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)
         self._timers = timers
+        rows = legs_in(self._index, start_us, end_us, self._head_us)
+        self._chosen_legs = election_legs(self._index, rows) if only_elections else None
         self._writes = [*_disk_writes(branch, self._head_us)]
         # The arrow from a client says enough about its request.
         self._actions = {
@@ -76,6 +80,9 @@ class FixedTimeline:
         lanes = style.lanes(index.servers, height - row)
         lanes = attrs.evolve(lanes, top=lanes.top + row)
         picture = picture_of(index, scale, lanes, self._head_us, style, ())
+        if self._chosen_legs is not None and heartbeats_fit(scale, len(self._chosen_legs)):
+            chosen = scene.arrows(index, self._chosen_legs, scale, lanes, self._head_us)
+            picture = attrs.evolve(picture, arrows=chosen, streams=(), has_heartbeats=True)
         axis = attrs.evolve(SINCE_START, start_us=-self._start_us)
         marks = (mark for mark in picture.marks if mark.event in self._actions)
         picture = attrs.evolve(

@@ -1,7 +1,7 @@
 """Decides which messages are arrows, and which are so dense that they merge into a stream.
 
-Only heartbeats are ever omitted. Messages are counted in fixed cells of time, so that scrolling does not
-change what the chart has painted.
+Only heartbeats are omitted for lack of room. Messages are counted in fixed cells of time, so that scrolling
+does not change what the chart has painted.
 """
 
 from math import ceil
@@ -11,7 +11,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from raftviz.core.session.int_columns import Ints
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate
+from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
 
@@ -19,6 +22,8 @@ _PX_PER_MESSAGE = 1.5
 _CELL_PX = 24
 _MOST_ARROWS, _MOST_ARROWS_PER_SERVER = 36, 4
 """A cell has arrows up to the higher of these limits, so two round trips to all servers always fit."""
+
+_ALWAYS_NEEDED = (Kind.VOTE_REQUEST, Kind.VOTE_GRANTED, Kind.CLIENT_ANSWER)
 
 
 @attrs.frozen
@@ -70,6 +75,29 @@ def arrows_and_streams(
             is_arrow[first:last] |= heartbeats or carries[rows[first:last] - low]
         first = last
     return rows[is_arrow], tuple(streams)
+
+
+def election_legs(index: TimelineIndex, rows: Ints) -> Ints:
+    """Return those of these rows of ``legs`` that a story about elections needs.
+
+    These are vote requests, granted votes, and messages that change a term or a role, or end a drawn timer.
+    A client keeps its first request and its result, which show how long it has waited.
+    """
+    changes = {timer.event for timer in index.timers}
+    changes.update(*(spans.column("event").tolist() for spans in index.spans.values()))
+
+    def is_needed(row: int) -> bool:
+        kind, sent, ended = (index.legs.value(row, field) for field in ("kind", "event", "ended"))
+        if kind == Kind.CLIENT_REQUEST:
+            return isinstance(index.branch[sent].event, Acted)
+        end = index.branch[ended].event if ended < NEVER else None
+        if isinstance(end, Lost) and end.why == "crashed":
+            return False
+        if isinstance(end, Delivered) and shape_of(end.flight.message) == "pre_refused":
+            return True  # It explains why no election begins.
+        return kind in _ALWAYS_NEEDED or ended in changes
+
+    return np.array([*filter(is_needed, rows.tolist())], dtype=np.int64)
 
 
 def _is_changed(index: TimelineIndex, rows: Ints, known_count: int) -> NDArray[np.bool_]:

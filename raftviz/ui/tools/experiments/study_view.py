@@ -53,6 +53,7 @@ class StudyTimeline(QWidget):
             study.start_us,
             end_us,
             timers=study.shows_timers,
+            only_elections=study.is_about_elections,
             head_us=result.end_us,
         )
         self.updateGeometry()
@@ -171,5 +172,7 @@ class StudyView(QWidget):
 def timeline_key(study: SliderStudy) -> str:
     """Return the sentences that explain the symbols in the timeline of a study."""
     key = "Slanted lines are messages, and green dots are tickets."
+    if study.is_about_elections:
+        key += " Most heartbeats, entries, refusals and retries are not drawn."
     bars = "Gray bars are election timers, striped bars candidates, and colored bars leaders."
     return f"{key} {bars}" if study.shows_timers else key

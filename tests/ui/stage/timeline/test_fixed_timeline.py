@@ -5,7 +5,7 @@ from PySide6.QtGui import QFont, QImage, QPainter
 
 import raftviz
 from raftviz.core.sim.units import ms
-from raftviz.tools.experiments.studies import shipped_study
+from raftviz.tools.experiments.studies import shipped_study, with_lines
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate
@@ -13,6 +13,7 @@ from raftviz.ui.base.theme.primitives import Figure, Primitive
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.timeline import fixed_timeline
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
+from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.chart_recorder import recorded
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -129,3 +130,25 @@ def test_lost_messages_end_near_the_unreachable_server(monkeypatch, name, positi
     arrows, lanes = pictures[0].arrows, pictures[0].lanes
 
     assert abs(arrows.y1[arrows.fate == MessageFate.LOST] - lanes.y(server)).max() < lanes.pitch / 3
+
+
+def drawn_kinds(monkeypatch, line: str = "timers") -> list[int]:
+    """Return the kinds of the arrows in a story with one election and one booking."""
+    pictures = []
+    monkeypatch.setattr(fixed_timeline, "paint_chart", lambda *given: pictures.append(given[1]))
+    study = with_lines(shipped_study("latency"), [(1, "show 0..600ms"), (2, line)])
+    timeline_picture(run_study(study, study.start))
+    return sorted(pictures[0].arrows.kind.tolist())
+
+
+@pytest.mark.slow
+def test_a_story_about_elections_draws_only_the_election_and_the_wait(monkeypatch) -> None:
+    election = [Kind.VOTE_REQUEST, Kind.VOTE_GRANTED, Kind.ENTRIES] * 2
+
+    assert drawn_kinds(monkeypatch) == sorted([*election, Kind.CLIENT_REQUEST, Kind.CLIENT_ANSWER])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("line", ["measure messages", "slider heartbeat 50ms 100ms"])
+def test_a_story_that_counts_or_varies_heartbeats_draws_them(monkeypatch, line) -> None:
+    assert Kind.HEARTBEAT in drawn_kinds(monkeypatch, line)

@@ -28,6 +28,7 @@ def timeline_picture(result: StudyResult, theme: Theme = LIGHT) -> ExportedPictu
         study.start_us,
         study.end_us or result.end_us,
         timers=study.shows_timers,
+        only_elections=study.is_about_elections,
         head_us=result.end_us,
     )
     size = QSize(PAGE_WIDTH, timeline.height(style))
