@@ -234,7 +234,7 @@ def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
     position, around = position_at(moment)
     origin = yield from origin_at(moment)
     fates = yield from _fates(position, around, origin)
-    elections = _elections_at(moment)
+    elections = elections_at(moment)
     return PositionAnswers(position, origin, *elections, fates, around.skipped)
 
 
@@ -254,12 +254,12 @@ def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers
         origin = Possibility(None, "If the members can change, raftviz cannot check given logs.")
         if (yield from _has_possible_start(moment)):
             origin = _PRODUCED
-    return PositionAnswers(position, origin, *_elections_at(moment), (), around.skipped, limitation)
+    return PositionAnswers(position, origin, *elections_at(moment), (), around.skipped, limitation)
 
 
 def winners_after_restart(moment: Moment) -> list[int]:
     """Return the servers that do not run, but can win an election as soon as they do."""
-    _, restarts = _elections_at(moment)
+    _, restarts = elections_at(moment)
     return [*restarts.alone]
 
 
@@ -283,7 +283,8 @@ def _elections(
     )
 
 
-def _elections_at(moment: Moment) -> tuple[tuple[Candidacy, ...], RestartChances]:
+def elections_at(moment: Moment) -> tuple[tuple[Candidacy, ...], RestartChances]:
+    """Return the chances of the running servers in the next election, and those of the others."""
     servers = {host.id: host.server for host in moment.state.hosts.values()}
     leaders = frozenset(server.id for server in servers.values() if server.leader_id == server.id)
     rules, hosts = ElectionRules.at(moment), moment.state.hosts.values()

@@ -24,16 +24,10 @@ class WrongIdea(Block):
     They begin in a new cluster with these ``settings``, at a ``bookmark``, or else at the question.
     """
 
+    opening: str
     preparation: tuple[NumberedStatement, ...]
     scenes: tuple[IdeaScene, ...]
     ending: str
     check: Condition
     settings: Settings | None = None
     bookmark: str = ""
-
-    @property
-    def opening(self) -> str:
-        """A sentence that says where the scenes begin."""
-        if self.settings:
-            return "We try this answer in another cluster."
-        return "We go back, and try this answer." if self.bookmark else "We try this answer."

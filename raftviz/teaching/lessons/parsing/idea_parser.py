@@ -70,8 +70,10 @@ def read_idea(directive: Directive, lesson: ScenarioDraft) -> WrongIdea:
     assert draft.settings is not None  # a line “cluster” has set them
     check, at = settings["check"]
     servers = draft.settings.servers + draft.new_servers
+    opening = "We go back, and try this answer." if bookmark else "We try this answer."
     return WrongIdea(
         directive.line,
+        "We try this answer in another cluster." if is_new else opening,
         preparation,
         scenes,
         unescaped(settings["ending"][0]),

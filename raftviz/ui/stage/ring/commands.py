@@ -321,7 +321,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Wipe, ("wipe", "Wipe the disk", "Disk"), "Alt+Shift+J",
-        "Delete all data on the selected server's disk. Raft assumes that this never happens.",
+        "Delete all data on the selected server's disk, as if the disk had failed.",
     ),
 )  # fmt: skip
 

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.sim.needs import Need
@@ -9,7 +10,7 @@ from raftviz.teaching.lessons.running.answers import implied_beliefs
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
-from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.buttons import WrappingButton, link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
 from raftviz.ui.teaching.decisions.missing_rule import missing_rule
@@ -53,8 +54,18 @@ class BeliefCard(StepCard):
             self.add(self.watch)
 
 
-def belief_cards(answer: Answer, run: LessonRun, lessons: LessonController) -> list[BeliefCard]:
-    """Return a card for each bug that an answer implies, except for bugs that the student must still find."""
+def belief_cards(answer: Answer, run: LessonRun, lessons: LessonController) -> list[StepCard]:
+    """Return a card for each bug that an answer implies, except for bugs that the student must still find.
+
+    If the story of the answer has already played, only offer to repeat it.
+    """
+    if lessons.side_trips.refuted is answer:
+        again = link_button("Play my answer again", lambda: lessons.side_trips.play_idea(answer))
+        again.setObjectName("replay-idea")
+        card = StepCard("")
+        card.remove_box()
+        card.add((again, 0, Qt.AlignmentFlag.AlignLeft))
+        return [card]
     return [
         BeliefCard(answer, variant, sentence, run, lessons)
         for variant, sentence in implied_beliefs(answer).items()

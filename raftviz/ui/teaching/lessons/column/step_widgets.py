@@ -67,6 +67,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.questions.decide_card import MistakeCard, decide_card
+from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
 from raftviz.ui.teaching.lessons.questions.question_card import (
     SEVERAL_HANDS,
     PredictCard,
@@ -170,7 +171,8 @@ class StepWidgets:
         """Return the folded lines, the unfolded texts and the open work. A side trip has only its answer."""
         step, folding, widgets = run.current, run.folding, list[QWidget]()
         if decided := self._lessons.side_trips.decided:
-            return [MistakeCard(decided, run, self._lessons, self.theme)]
+            story_card = MistakeCard if decided.decision else IdeaCard
+            return [story_card(decided, run, self._lessons, self.theme)]
         for at, answer in step.answers.items():
             if self._lessons.side_trips.is_about(answer):
                 return [*self._cards(step.step.blocks[at], at, run)]

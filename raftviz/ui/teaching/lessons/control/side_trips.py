@@ -36,7 +36,9 @@ class SideTrips(QObject):
         self.is_away = False
         """Whether the stage shows the review."""
         self.decided: Answer | None = None
-        """The decision whose review plays before Raft's answer. Its question can still be open."""
+        """The answer whose review plays before Raft's answer. Its question can still be open."""
+        self.refuted: Answer | None = None
+        """The last answer for which ``play_idea`` has found a story."""
         self._unlucky: Answer | None = None
         context.controller.edited.connect(self._withdraw_offer)
         active.view.step_left.connect(self.close)
@@ -73,6 +75,32 @@ class SideTrips(QObject):
         self._active.update()
         if is_playing:
             review.play()
+
+    def play_idea(self, answer: "Answer") -> bool:
+        """Play the story that refutes an answer which is no decision. Return whether it has one."""
+        from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.decisions.played_idea import refutation
+
+        run = self._active.run
+        if run is None or (story := refutation(answer, run)) is None:
+            return False
+        self.close()
+        self._context.controller.ask_on_picture(None)
+        review = StoryPlayer(self._context, self, "Return to the lesson")
+        review.load(story)
+        review.show()
+        self.decided = self.refuted = answer
+        self._begin(review, answer, "")
+        self._active.update()
+        review.play()
+        return True
+
+    def _return_to_lesson(self) -> None:
+        """End the review. If the right answer has waited for it, play this answer."""
+        run, controller, decided = self._active.run, self._context.controller, self.decided
+        self.close()
+        if decided and run and run.session is controller.session and run.current.hidden_answer:
+            controller.play()
 
     def had_bad_luck(self, answer: "Answer") -> bool:
         """Return whether the student has just left a story with bad luck about this answer."""
@@ -150,7 +178,7 @@ class SideTrips(QObject):
         if self.review is None or self.review.is_on_stage == self.is_away:
             return
         if self.is_away:
-            self.close()
+            self._return_to_lesson()
         else:
             self.is_away = True
             self.changed.emit()
@@ -172,7 +200,7 @@ class SideTrips(QObject):
     def continue_review(self) -> None:
         """Do what the main button of the review does."""
         if (review := self.review) is None or review.is_finished:
-            self.close()
+            self._return_to_lesson()
         elif review.is_searching:
             review.finish_search()
         else:

@@ -126,11 +126,11 @@ class StepController(QObject):
             if answer is not None:
                 run.reveals.show_stop(answer)
             self._side_trips.play_mistake(given)
-        elif answer is None:
+        elif answer is not None:
+            self._reveal(run, answer)
+        elif not self._side_trips.play_idea(given):
             self._active.update()
             self._controller.refresh()
-        else:
-            self._reveal(run, answer)
 
     def _reveal(self, run: "LessonRun", answer: "Answer") -> None:
         run.reveals.expect(answer)
@@ -139,6 +139,8 @@ class StepController(QObject):
             run.reveals.show_stop(answer)
         elif answer.is_revealed and not run.is_slide:
             run.passages.show_explanation()
+        if self._side_trips.play_idea(answer):
+            return
         self._active.update()
         # The lesson may have performed actions after the answer, so update the window.
         self._controller.refresh()

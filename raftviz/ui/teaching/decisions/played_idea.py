@@ -1,0 +1,66 @@
+"""Prepares the story that refutes a wrong answer to a question that is no decision."""
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
+from raftviz.core.sim.staging import WATCHED_STORY
+from raftviz.core.sim.world import World
+from raftviz.teaching.lessons.model.ideas import WrongIdea
+from raftviz.teaching.lessons.parsing.editions import UNSTORED
+from raftviz.teaching.lessons.running.answers import implied_beliefs
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.running.misjudged_election import misjudged_election
+from raftviz.teaching.lessons.running.open_questions import secrecy_after
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.running.wrong_ideas import idea_error, play_idea, start_of
+from raftviz.ui.stories.session import ContinuationSession, side_checker
+from raftviz.ui.stories.story import SideStory
+from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+
+
+def of_idea(
+    home: Session, asked: Cursor, idea: WrongIdea, secrecy: Secrecy, own_server: int = 0
+) -> SideStory:
+    """Prepare an idea that has no ``idea_error``."""
+    session, start = start_of(idea, home, asked)
+    checker = side_checker(session, start, "this answer")
+    world = World.at(
+        checker.history,
+        start.branch,
+        count=start.count,
+        time_us=int(start.time_us),
+        new_branch="this answer",
+        watcher=checker,
+    )
+    stops = play_idea(idea, world, session.server_aliases)
+    run = ContinuationSession(checker, stops, [scene.text for scene in idea.scenes], secrecy)
+    run.harms += tuple(violation.property for violation in checker.violations[-1:])
+    labels = session.spoilers.staging.labels
+    staging = attrs.evolve(WATCHED_STORY, own_server=own_server, labels=labels)
+    run.spoilers.staged = lambda: staging
+    run.title = home.title
+    return SideStory(run, idea.opening, idea.ending)
+
+
+def refutation(answer: Answer, run: LessonRun) -> SideStory | None:
+    """Return the story that plays before the explanation of a student's wrong answer, if it has one."""
+    if answer.is_right or answer.departure or answer.correct.value is None:
+        return None
+    if not answer.is_own or run.is_slide or run.lesson.is_test:
+        return None
+    home, question = run.session, answer.question
+    known = secrecy_after(answer, run.current, run.lesson.servers, home.spoilers.details)
+    idea = question.idea(answer.value)
+    if idea is None and run.lesson.name != UNSTORED:  # A puzzle plays its own elections.
+        idea = misjudged_election(answer, home)
+    if idea and idea_error(idea, home, answer.asked_at) is None:
+        return of_idea(home, answer.asked_at, idea, of_story(known), question.own_server)
+    for variant, sentence in implied_beliefs(answer).items():
+        if variant not in hidden_variants(run.lesson, run.steps):
+            story = of_changed_rule(variant, of_story(known))
+            return attrs.evolve(story, opening=f"{sentence} {story.opening}")
+    return None
