@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.step_progress import Poll
 
 NOT_PLAYABLE = "No server can follow this answer, so you see what really happens."
+GOES_ON = "We now go on without the bad luck."
 
 
 @attrs.frozen

@@ -18,7 +18,7 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.ending_tables import hall_tables
 from raftviz.ui.stories.story import RunEnding
 
-_TITLE_SIZE, _LINE_SIZE = 0.024, 0.0195
+_TITLE_SIZE, _LINE_SIZE, _EXPLANATION_SIZE = 0.024, 0.0195, 0.017
 """The sizes of the texts on a slide, as parts of the stage's width."""
 
 _LONG_LINE = 140
@@ -46,13 +46,19 @@ class EndingsView(Overlay):
     """Shows the title, the picture and the line of two endings. A slide has fewer details, in larger type."""
 
     def __init__(
-        self, stage: Stage, endings: tuple[RunEnding, RunEnding], *, is_slide: bool
+        self,
+        stage: Stage,
+        endings: tuple[RunEnding, RunEnding],
+        explanation: str,
+        *,
+        is_slide: bool,
     ) -> None:
         super().__init__(stage)
         self._stage, self._is_slide = stage, is_slide
         self.yours, self.rafts = endings
         self.setAccessibleName("Both endings")
-        self.setAccessibleDescription(" ".join(f"{side.title}: {side.text}" for side in endings))
+        told = " ".join(f"{side.title}: {side.text}" for side in endings)
+        self.setAccessibleDescription(f"{told} {explanation}".strip())
         tables = [side.table for side in endings]
         if is_slide:
             tables = hall_tables(*tables)
@@ -63,13 +69,17 @@ class EndingsView(Overlay):
             for symbol, side in zip(symbols, endings, strict=True)
         ]
         self._lines = lines = [text_label(side.text, tone=side.tone, scale=1.3) for side in endings]
-        for label in (*titles, *lines):
+        self._explanation = text_label(explanation, scale=1.3)
+        for label in (*titles, *lines, self._explanation):
             label.setAlignment(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop)
         top, middle, bottom = (
             row_layout(None, (left, 1), (right, 1), margins=0, spacing=25)
             for left, right in (titles, self.pictures, lines)
         )
-        column_layout(self, top, (middle, 1), bottom, margins=(10, 8, 10, 12), spacing=10)
+        column_layout(
+            self, top, (middle, 1), bottom, self._explanation, margins=(10, 8, 10, 12), spacing=10
+        )
+        self._explanation.setVisible(bool(explanation))
 
     def spoken_texts(self) -> list[str] | None:
         """Return the titles and the lines of both endings while they are shown."""
@@ -81,13 +91,18 @@ class EndingsView(Overlay):
             return
         length = max(_LONG_LINE, len(self.yours.text), len(self.rafts.text))
         line_size = _LINE_SIZE * sqrt(_LONG_LINE / length)
-        for labels, size in ((self._titles, _TITLE_SIZE), (self._lines, line_size)):
+        for labels, size in (
+            (self._titles, _TITLE_SIZE),
+            (self._lines, line_size),
+            ([self._explanation], _EXPLANATION_SIZE),
+        ):
             for label in labels:
                 label.setStyleSheet(f"font-size: {ceil(size * self.width())}px")
 
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
         theme = self._stage.theme
+        bottom = self._explanation.y() if self._explanation.text() else self.height()
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
-            painter.fillRect(self.width() // 2, 0, 1, self.height(), QColor(theme.edge))
+            painter.fillRect(self.width() // 2, 0, 1, bottom, QColor(theme.edge))

@@ -33,6 +33,10 @@ class SideStory:
     """What differs at the run's ``turning_stop``, and why."""
     has_bad_luck: bool = False
     """Whether the story adds a misfortune to the user's run, such as a crash."""
+    verdict: str = ""
+    """On a slide, the sentence of a stop between the last move and the endings."""
+    explanation: str = ""
+    """On a slide, the text below both endings."""
 
     @property
     def moves(self) -> int:
@@ -44,12 +48,13 @@ class StoryStops:
     """Moves the run of a story from stop to stop.
 
     Stop 0 is the opening, and each move ends at the stop with its number. If the story has an outcome or
-    endings, a further stop shows this *conclusion*. A playback of the whole story ends there, too.
+    endings, a further stop shows this *conclusion*. A playback of the whole story ends there, too,
+    or at the verdict before it.
     """
 
     def __init__(self, story: SideStory) -> None:
         self.story, self._run = story, story.run
-        self.last = story.moves + bool(story.outcome or story.endings)
+        self.last = story.moves + bool(story.verdict) + bool(story.outcome or story.endings)
         self.first = self.last if story.skips_moves else 0
         self._chosen = self.first
         """Tells stops with the same position apart, such as the last move and the conclusion."""
@@ -69,6 +74,8 @@ class StoryStops:
             return chosen
         if not run.is_over:
             return run.scene + 1
+        if self.story.verdict:
+            return max(chosen, self.story.moves + 1)
         waits = 0 < run.turning_stop == self.story.moves and chosen != self.last
         return self.story.moves if waits else self.last
 
@@ -86,12 +93,14 @@ class StoryStops:
     @property
     def is_at_conclusion(self) -> bool:
         """Whether the outcome and the endings are due."""
-        return self.number > self.story.moves
+        return self.number == self.last > self.story.moves
 
     @property
     def sentence(self) -> str:
         """The sentence of the current stop."""
-        return (self.story.opening, *self._run.texts, self.story.outcome)[self.number]
+        if self.is_at_conclusion:
+            return self.story.outcome
+        return (self.story.opening, *self._run.texts, self.story.verdict)[self.number]
 
     @property
     def _is_within_move(self) -> bool:
@@ -106,7 +115,8 @@ class StoryStops:
             return f"play move {self.number + 1} of {self.story.moves}"
         if self.number == self.last:
             return ""
-        return "show Raft's ending beside this one" if self.story.endings else "show the outcome"
+        compares = self.story.endings and self.number + 1 == self.last
+        return "show Raft's ending beside this one" if compares else "show the outcome"
 
     def go_to(self, number: int) -> None:
         """Rest at a stop."""
@@ -127,7 +137,7 @@ class StoryStops:
             self._plays_on = False
             self._chosen, self._run.playback.playing = number + 1, True
         elif number < self.last:
-            self.go_to(self.last)
+            self.go_to(number + 1)
         else:
             return False
         return True

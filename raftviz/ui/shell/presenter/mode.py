@@ -104,6 +104,8 @@ class PresenterMode(QObject):
                 self.say(TOO_SOON)
             else:
                 show.forward()
+        elif self._lessons.side_trips.decided:
+            self._lessons.side_trips.continue_review()
         elif is_asking:
             controller.pause()
             self._lessons.audience.ask_for_votes()
@@ -127,6 +129,8 @@ class PresenterMode(QObject):
             if show.is_at_start and not show.detours.can_resume:
                 self.say(FIRST_SLIDE)
             show.back()
+        elif self._lessons.side_trips.decided and (review := self._lessons.side_trips.review):
+            review.back()
         else:
             number = session.milestones.last_stop(session.branch, max(0, session.shown_event))
             controller.show_event(-1 if number is None else number)

@@ -1,13 +1,21 @@
 """Finds the story in which servers follow a wrong answer to the question of a slide."""
 
+from itertools import count
+
 import attrs
 
+from raftviz.core.explain.decision_text import verdict_text, verdict_title
+from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
+from raftviz.core.sim.history import Moment
 from raftviz.teaching.classes.asked_question import ClassQuestion
+from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch
+from raftviz.ui.stories.story import SideStory
+from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
 
 SEARCHING = "raftviz is searching for the effects …"
@@ -21,7 +29,7 @@ def story_details(run: LessonRun) -> Details:
 def following_answer(
     asked: ClassQuestion, value: float, answer_name: str = "this answer"
 ) -> StorySearch:
-    """Find the story of a wrong answer. If it does no harm, its moves are not worth the time of a class."""
+    """Find the story of a wrong answer."""
     home, decision, details = asked.slide.session, asked.decision, story_details(asked.run)
     answer = answer_words(asked.question, value)
     if decision is None:
@@ -31,8 +39,25 @@ def following_answer(
     else:
         found = yield from find_consequence(home.checker, asked.start, decision, int(value))
         story = of_decision(home, asked.start, decision, found, answer_name, details)
-        story = attrs.evolve(story, skips_moves=found.kind != "harm")
+        story = _judged(story, decision, int(value), home.moment)
         suppose = "Suppose" if asked.is_open else "We go back, and suppose"
         opening = story.opening if found.yours.past else f"{suppose} that the answer is “{answer}”."
     story.run.spoilers.is_slide = True
     return attrs.evolve(story, opening=opening, outcome=f"“{answer}” is wrong. {asked.solution}")
+
+
+def _judged(story: SideStory, decision: OpenDecision, answer: int, moment: Moment) -> SideStory:
+    """Add what the column of a lesson says: the numbers of the moves, the verdict, the reason and the rule."""
+    assert story.endings is not None
+    numbers = count(1)
+    story.run.texts = [text and f"{next(numbers)}. {text}" for text in story.run.texts]
+    sentences = (
+        str(verdict_text(decision)),
+        missing_rule_text(change_of(decision, answer), moment),
+        GOES_ON if story.has_bad_luck else "",
+    )
+    return attrs.evolve(
+        story,
+        verdict=f"{verdict_title(decision, answer)}. {story.endings[0].text}",
+        explanation=" ".join(filter(None, sentences)),
+    )

@@ -12,6 +12,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
+from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
 from raftviz.ui.teaching.classes.what_if.detours import BACK
 
@@ -62,7 +63,7 @@ class WrongAnswerSlot(QObject):
         self.close()
         if slide and (vote := playable_vote(slide)) and (asked := asked_question(slide)):
             search = following_answer(asked, vote.value, "your answer")
-            self._begin(search, vote.sentence, at_end=at_end)
+            self._begin(search, vote.sentence, at_end=at_end, plays=vote.decision is not None)
         return self.is_active
 
     def planned_on(self, slide: PreparedSlide | None) -> ClassQuestion | None:
@@ -79,10 +80,14 @@ class WrongAnswerSlot(QObject):
             self._begin(following_answer(asked, value), asked.what_if(value))
         return self.is_active
 
-    def _begin(self, search: StorySearch, title: str, *, at_end: bool = False) -> None:
-        def show(_: object) -> None:
+    def _begin(
+        self, search: StorySearch, title: str, *, at_end: bool = False, plays: bool = False
+    ) -> None:
+        def show(story: SideStory) -> None:
             self.player.show(at_end=at_end)
             self.story_begun.emit()
+            if plays and not story.has_premise:
+                self.player.forward()
 
         # The poll disappears, and Qt would frame the next widget.
         self._context.get(Stage).canvas.setFocus()

@@ -14,6 +14,8 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 
+_HEADING = "This rule was missing:"
+
 _ONE_COPY = "commits: copies >= 2 and entryTerm == currentTerm"
 
 _CHANGES = {
@@ -69,13 +71,19 @@ class MissingRule(QWidget):
 
     def __init__(self, change: str, show: Callable[[str], object]) -> None:
         super().__init__()
-        heading = text_label("This rule was missing:", scale=READING_SCALE, bold=True)
+        heading = text_label(_HEADING, scale=READING_SCALE, bold=True)
         self.sentence = text_label(raft_sentence(change), scale=READING_SCALE)
         self.link = link_button("Try Raft without it on the page Rules", partial(show, change))
         column_layout(self, heading, self.sentence, FlowRow(self.link), margins=0, spacing=3)
 
 
 def missing_rule(change: str, moment: Moment, show: Callable[[str], object]) -> list[QWidget]:
-    """Return the widget for a change. Return none if it could reveal a bug that is hidden at this moment."""
+    """Return the widget for a change, unless its ``missing_rule_text`` is empty."""
+    return [MissingRule(change, show)] if missing_rule_text(change, moment) else []
+
+
+def missing_rule_text(change: str, moment: Moment) -> str:
+    """Name the rule that a change lacks. Return an empty text if this could reveal a hidden bug."""
     is_secret = moment.history.is_bug_hunt or change in moment.history.hidden_variants
-    return [MissingRule(change, show)] if raft_sentence(change) and not is_secret else []
+    sentence = raft_sentence(change)
+    return f"{_HEADING} {sentence}" if sentence and not is_secret else ""

@@ -86,7 +86,7 @@ def finish_search(show: SlideShow) -> None:
 def skip_to_endings(person: Person, show: SlideShow) -> None:
     press(person, "present-next")
     finish_search(show)
-    for _ in range(2 * show.wrong_answer.player.story.moves + 1):
+    for _ in range(2 * show.wrong_answer.player.story.moves + 2):
         if show.wrong_answer.player.endings is None:
             person.window.command_actions["present-next"].trigger()
     assert show.wrong_answer.player.endings.isVisible()

@@ -55,6 +55,8 @@ def page_to_harm(person: Person, show: SlideShow) -> None:
         assert person.session.scene == scene - 1
         press(person, "present-next")
         watch(person, show)
+    if show.wrong_answer.player.story.verdict:
+        press(person, "present-next")
     assert show.wrong_answer.player.endings is None
 
 
@@ -85,9 +87,9 @@ def test_the_arrows_lead_through_the_harm_and_out_of_it(person: Person, tmp_path
     page_to_harm(person, show)
     click_remote(person, "Right", "Left")
     assert (person.session.is_over, show.wrong_answer.player.endings) == (True, None)
-    click_remote(person, "Left")
+    click_remote(person, "Left", "Left")
     assert not person.session.is_over
-    click_remote(person, *["Right"] * 4)
+    click_remote(person, *["Right"] * 5)
     assert show.number == 1
 
 
@@ -115,7 +117,7 @@ def test_as_a_what_if_it_returns_to_its_stop(person: Person, tmp_path: Path) -> 
     other_answer(show).choose()
     watch(person, show)
     assert person.session.violations
-    press(person, "present-next")
+    press(person, "present-next", "present-next")
     assert show.stop is answer
 
 

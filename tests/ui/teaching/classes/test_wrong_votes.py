@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.explain.decision_text import verdict_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.classes.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING
@@ -54,6 +55,18 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
 
 
 @pytest.mark.long
+def test_the_verdict_precedes_the_endings_with_the_reason(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    player, decision = show.wrong_answer.player, person.window.lessons.run.current.question.decision
+    decide(person, right=1, wrong=2)
+    skip_to_endings(person, show)
+    assert str(verdict_text(decision)) in player.endings.accessibleDescription()
+    show.back()
+    assert player.endings is None
+    assert player.sentence == f"Unsafe. {player.story.endings[0].text}"
+
+
+@pytest.mark.long
 def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2)
@@ -74,7 +87,7 @@ def test_page_up_returns_through_the_endings_to_the_votes(person: Person, tmp_pa
     finish_search(show)
     assert show.wrong_answer.player.endings.isVisible()
     assert person.window.presenter.console.poll is None
-    press(person, *["present-back"] * (show.wrong_answer.player.story.moves + 2))
+    press(person, *["present-back"] * (show.wrong_answer.player.story.moves + 3))
     assert {field.value() for field in person.window.presenter.console.poll.hands} == {35, 80}
 
 
@@ -86,11 +99,14 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen", "shipped")
-def test_a_vote_that_only_delays_shows_both_endings_at_once(person: Person) -> None:
+def test_a_vote_that_only_delays_plays_before_rafts_ending(person: Person) -> None:
     show = present(person, "class-of-45-minutes", 3)
     decide(person, right=1, wrong=2)
-    press(person, "present-next")
-    assert show.wrong_answer.player.endings.isVisible()
+    show.forward()
+    finish_search(show)
+    assert person.session.playback.playing
+    assert show.wrong_answer.player.sentence.startswith("1. ")
+    assert show.wrong_answer.player.endings is None
     assert not person.session.violations
 
 

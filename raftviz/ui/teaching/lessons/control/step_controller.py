@@ -38,7 +38,8 @@ def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
     if run.is_slide or run.lesson.is_test or answer.decision is None:
         return False
     has_erred = not answer.is_right or bool(run.current.tried(answer.question))
-    return has_erred and answer.is_own and answer.departure is None
+    is_chosen = not answer.by_lesson and answer.value in answer.decision.answers
+    return has_erred and is_chosen and answer.departure is None
 
 
 class StepController(QObject):

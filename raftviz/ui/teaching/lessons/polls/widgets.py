@@ -6,6 +6,7 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtWidgets import QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
+from raftviz.teaching.classes.class_vote import wrong_vote
 from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Poll
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -57,9 +58,13 @@ class PollForm(QWidget):
             return run.progress.poll
 
         def submit() -> None:
-            """Answer the question with the answer that most students chose."""
-            most = store().favourite
-            lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
+            """Give the answer that most students chose. In a tie, a wrong decision wins, so that it plays."""
+            poll, question, decision = store(), run.current.question, run.current.open_decision
+            value = -1.0 if poll.favourite is None else [*answers][poll.favourite]
+            if question and decision:
+                vote = wrong_vote(question, run.lesson.servers, poll, decision.right)
+                value = vote.value if vote else value
+            lessons.steps.answer(value, poll)
 
         for row, answer in enumerate(answers.values()):
             hands = DigitsInput(MOST_HANDS)

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.core.explain.decision_text import answer_line
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.classes.class_vote import wrong_vote, wrong_vote_text
+from raftviz.teaching.classes.class_vote import GOES_ON, wrong_vote, wrong_vote_text
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.model.pointing import lettered_choices, marked_words, targets_of
@@ -413,6 +413,8 @@ class PredictCard(QuestionCard):
         question, run = self._question, self._lessons.run
         if answer.poll is None or run is None:
             return "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
+        if self._lessons.side_trips.had_bad_luck(answer):
+            return GOES_ON
         vote = wrong_vote(question, run.lesson.servers, answer.poll, answer.correct.value)
         if vote and vote.is_playable and self._slide_text and not self._slide_text.explains:
             return ""  # The class has watched the effects.
