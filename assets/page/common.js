@@ -34,6 +34,8 @@ function element(name, ...children) {
   return made;
 }
 const button = (name, run, ...children) => Object.assign(element(name, ...children), { onclick: run });
+/** The second tap of a double tap must not press the button that has taken the place of the first one. */
+const onFirstTap = (run) => (event) => event.detail !== 2 && run();
 
 /** Return a word of the glossary. A click shows its meaning after it. */
 function glossaryWord(meaning, ...contents) {

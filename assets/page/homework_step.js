@@ -32,8 +32,6 @@ function givenWords(question, answer) {
   return words.replace(/\.+$/, "");
 }
 
-/** The second tap of a double tap must not press the button that has taken the place of the first one. */
-const onFirstTap = (run) => (event) => event.detail !== 2 && run();
 const leadButton = (text, run) => element("p", button("button.primary.lead", onFirstTap(run), text));
 
 const narrationOf = (at) => 2 * at;
@@ -49,7 +47,7 @@ class StepView {
     this.reached = 0;
     this.sentence = element("p.sentence");
     this.sentence.setAttribute("aria-live", "polite");
-    this.stage = new HomeworkStage();
+    this.stage = new PictureStage(element("section.card.stage"));
     this.textCard = Object.assign(element("div.story"), { tabIndex: 0 });
     this.main = Object.assign(element("button.primary"), { id: "go" });
     this.later = button("button.later", links.later, "Answer later");
@@ -67,6 +65,11 @@ class StepView {
 
   choiceIn(part) {
     return part.question?.choices.find((choice) => choice.value === this.answerTo(part));
+  }
+
+  /** Return the story of the student's wrong decision, unless a test shows Raft's answer first. */
+  ownStory(part) {
+    return part.question.playsAtOnce && this.choiceIn(part).consequence;
   }
 
   /** Give the main button a text and a function. If the focus is lost, move it to what the student needs next. */
@@ -164,7 +167,8 @@ class StepView {
     let marked;
     const give = () => {
       this.store.answer(this.student, question.key, marked);
-      this.play(at, true);
+      if (this.ownStory(this.parts[at])) this.playOwnStory(at, () => this.play(at, false));
+      else this.play(at, true);
     };
     const confirm = button("button.primary.confirm", onFirstTap(give));
     const isDrawn = ({ value }) => value === none || rest?.targets.some((target) => target.value === value);
@@ -275,6 +279,17 @@ class StepView {
     else this.stage.showPlayback({ pictures: [rest, ...playback], title: "Picture", onPicture }, 0, !stillness.matches);
   }
 
+  playOwnStory(at, goOn) {
+    const part = this.parts[at];
+    const { text, reason } = part.question;
+    const lead = (column, label, run) => {
+      this.showColumn(element("div", column, leadButton(label, run)));
+      this.textCard.scrollTop = this.textCard.scrollHeight;
+      this.offer(this.links.nextText, null);
+    };
+    playWrongDecision(this.stage, this.ownStory(part), { question: text, explanation: [element("p.reason", reason)], lead, goOn });
+  }
+
   /** Lead through what another answer to the part `at` causes: a decision's `consequence`, or a `belief`. */
   review(at, { playback, endings, hasPremise, text: belief }) {
     const part = this.parts[at];
@@ -295,7 +310,7 @@ class StepView {
     const story = { pictures: playback, title, sequel: compare };
     story.onPicture = (index, plays) => {
       if (hasPremise && !index && !plays) lead(WATCH, () => this.stage.showPlayback(story, 1, !stillness.matches));
-      else lead("Skip to both endings", compare);
+      else lead("Skip to the end", compare);
       this.say(playback[index]);
     };
     this.stage.showPlayback(story, 0, !hasPremise && !stillness.matches);
@@ -319,6 +334,7 @@ class StepView {
     const isRight = question.right.length ? question.right.includes(answer) : undefined;
     if (question.kind === "decide") {
       const { verdict } = this.choiceIn(part);
+      if (this.ownStory(part)) return mistakeLine(verdict, this.ownStory(part));
       const hasOnlySameEffect = question.right.indexOf(answer) > 0;
       return hasOnlySameEffect ? element("p.judged", verdict) : verdictLine(verdict, isRight);
     }
@@ -327,7 +343,8 @@ class StepView {
 
   decisionReasons(part) {
     const { right, reason, because } = part.question;
-    const note = !right.includes(this.answerTo(part)) && element("p", "The picture follows Raft's answer, not yours.");
+    const words = this.ownStory(part)?.words?.afterwards ?? "The picture follows Raft's answer, not yours.";
+    const note = !right.includes(this.answerTo(part)) && element("p", words);
     return [note, element("p.reason", reason), prose(because)];
   }
 
@@ -359,6 +376,7 @@ class StepView {
     const { question } = part;
     const { belief, consequence } = this.choiceIn(part) ?? {};
     const other = belief ?? consequence;
+    if (this.ownStory(part)) return [element("div.links", button("button.belief", () => this.playOwnStory(at, this.resume), WATCH))];
     if (consequence && !this.watched.has(at)) return [leadButton(WATCH, () => this.review(at, other))];
     // Raft's ending could answer an open question.
     const isAsking = this.parts.slice(at + 1, Math.floor(this.reached / 2) + 1).some((later) => later.question && this.answerTo(later) === undefined);

@@ -547,16 +547,48 @@
     while (barrier()?.at && (isReached(barrier().at) || isReached(limit()))) barrier().isRevealed = true;
   }
 
+  /** The stage on which a wrong decision plays, while it replaces the run. */
+  let ownStage = null;
+  const unseenStory = (passage) => !passage.isStorySeen && passage.stories[passage.answer];
+
+  /** Play from a question to its answer. A wrong decision plays first. */
+  function playAnswer(passage) {
+    if (unseenStory(passage)) return playOwnStory(passage);
+    go(passage.asked[1], panes[0], passage.asked[0]);
+    showStory();
+    if (question() !== passage) return;
+    panes[0].reveal();
+    play();
+  }
+
+  function playOwnStory(passage) {
+    const story = unseenStory(passage);
+    const [text, main] = [element("div"), element("button.read-on.lead")];
+    text.setAttribute("aria-live", "polite");
+    ownStage = new PictureStage(element("section.card.own-stage"));
+    $("main").append(ownStage.node, element("section.card.own-column", text, main));
+    const lead = (column, label, run) => {
+      text.replaceChildren(column);
+      Object.assign(main, { textContent: label, onclick: onFirstTap(run) });
+      text.scrollTop = text.scrollHeight;
+    };
+    const goOn = () => {
+      passage.isStorySeen = true;
+      showSlide(slide);
+      playAnswer(passage);
+      textCard.focus({ preventScroll: true });
+    };
+    const explanation = [element("p.reason", story.words.reason), story.rule && element("p.rule", story.rule)];
+    playWrongDecision(ownStage, story, { question: passage.question, explanation, lead, goOn });
+    main.focus({ preventScroll: true });
+  }
+
   function questionCard(passage) {
     const { answer, choices } = passage;
     if (answer !== undefined) return answerCard(passage);
     const choose = (value) => {
       passage.answer = value;
-      go(passage.asked[1], panes[0], passage.asked[0]);
-      showStory();
-      if (question() !== passage) return;
-      panes[0].reveal();
-      play();
+      playAnswer(passage);
     };
     // If readers mark several objects, the answer is the sum of their values, which are powers of two.
     let marked = 0;
@@ -587,13 +619,15 @@
   }
 
   /** Return an answered question. The verdict and the explanation wait for the deciding event. */
-  function answerCard({ question, answer, correct, choices, because, isSeveral, isCode, isRevealed }) {
+  function answerCard({ question, answer, correct, choices, because, stories, isSeveral, isCode, isRevealed }) {
     const chosen = (sum) => choices.filter(([value]) => (isSeveral && value ? sum & value : sum === value));
     const words = (sum) => chosen(sum).map(([, text]) => text).join(", ").replace(/\.$/, "") || `${sum}`;
     const given = isCode ? "the marked code" : words(answer);
     const card = (...parts) => element("div.question", element("p.answered", question), ...parts);
-    if (!isRevealed) return card(answerLine(given), element("p.muted", "Watch the run. The correct answer will appear here."));
+    const story = stories[answer];
+    if (!isRevealed) return card(answerLine(given), element("p.muted", story?.words.afterwards ?? "Watch the run. The correct answer will appear here."));
     const verdict = (line, ...reasons) => card(element("div.verdict", line, element("div.explanation", ...reasons, prose(because))));
+    if (story) return verdict(mistakeLine(story.words.judged, story), element("p", story.words.afterwards));
     if (correct === null) return verdict(answerLine(given), element("p", "None of the answers is correct in this run."));
     const line = isCode ? codeVerdict(answer === correct) : answerLine(given, answer === correct);
     if (answer === correct) return verdict(line);
@@ -842,6 +876,7 @@
 
   function resize() {
     applyTheme();
+    if (ownStage) return; // The hidden run has no size.
     for (const pane of panes) pane.resize();
     show();
     showLegend();
@@ -870,7 +905,8 @@
 
   function showSlide(shown) {
     slide = shown;
-    offered = columnState = null;
+    ownStage?.stop();
+    offered = columnState = ownStage = null;
     chooser = element("section.card.chooser");
     chooser.setAttribute("aria-label", "Choices");
     chooser.setAttribute("aria-live", "polite");
@@ -891,6 +927,7 @@
     moveTo(0, only, 0);
     showStory();
     resize();
+    if (question() && unseenStory(question())) playOwnStory(question());
   }
 
   const toggle = () => (playing ? go(time, panes[0], panes[0].count) : play());
@@ -913,6 +950,7 @@
   addEventListener("keydown", (event) => {
     const isTheirs = event.target.matches(event.key === " " ? "button:not(#controls *), summary, select, [type=text]" : "select, [type=text]");
     if (isTheirs || event.ctrlKey || event.altKey || event.metaKey || !Object.hasOwn(keys, event.key)) return;
+    if (ownStage && !event.key.startsWith("Page")) return;
     event.preventDefault();
     keys[event.key](event);
   });

@@ -118,6 +118,11 @@ class Browser:
         script = "const s = document.getElementById('position'); s.value = arguments[0]; s.dispatchEvent(new Event('input'))"
         self.run(script, time_us)
 
+    def skip_own_story(self) -> None:
+        """If a wrong decision plays, go on to Raft's answer."""
+        while self.texts(".own-story"):
+            self.run("document.querySelector('.lead').click()")
+
     def rest(self) -> None:
         """Wait until the motions of a paused page have come to rest."""
         self.wait_until(lambda: not self.texts("[aria-busy=true]"))

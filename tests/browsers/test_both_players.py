@@ -1,7 +1,7 @@
 """A student gives the same answers in the window and on the page, and gets the same screens and points."""
 
 from collections.abc import Iterator
-from itertools import cycle
+from itertools import chain, cycle
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,11 +16,11 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.base.widgets.answer_forms import AnswerForm, ListForm, NumberForm
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.teaching.decisions.cards import VerdictCard
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.decisions.consequence_view import SKIP, ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
-from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard
+from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard, MistakeCard
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
@@ -65,9 +65,9 @@ class Move(NamedTuple):
 _PAGE_SCREEN = """
 const texts = (selector) => [...document.querySelectorAll(selector)].filter(e => !e.hidden).map(e => e.textContent);
 const later = () => document.querySelector('[name=later]:enabled');
-if (texts('#go')[0] === 'Pause') while (later()) later().click();
+if (texts('#go')[0] === 'Pause' || texts('.own-story').length) while (later()) later().click();
 return [
-  texts('.story h2').join(), texts('.judged'), texts('.asked').join(), texts('.question .choices button'),
+  texts('.story h2').join(), texts('.own-story li, .outcome, .judged'), texts('.asked').join(), texts('.question .choices button'),
   texts('.confirm:enabled, .lead, .later, #go:enabled'), texts('.sentence').join(),
   [...document.querySelectorAll('.verdict:has(.reason)')].map(verdict =>
     [...verdict.querySelectorAll('.reason, .reason ~ *')].map(e => e.textContent).join(' ').trim()),
@@ -100,6 +100,13 @@ def verdict_of(card: PredictCard | VerdictCard) -> str:
     return next(label.text() for label in labels if label.property("tone") in ("good", "broken"))
 
 
+def story_of(card: MistakeCard) -> list[str]:
+    """Return the sentences of a wrong decision that has played, its outcome and its verdict."""
+    view = card.findChild(ConsequenceView)
+    verdict = view.findChild(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)
+    return [*view.story.sentences, view.story.outcome.text(), verdict.text()]
+
+
 def explanation_of(card: DecidedCard) -> str:
     """Return Raft's reason, and the author's explanation if the card shows it."""
     labels = card.findChildren(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)[1:]
@@ -116,7 +123,7 @@ def window_screen(person: Person) -> Screen:
     choices += [form.none_button for form in forms if form.none_button]
     return Screen(
         step.step.title,
-        [*map(verdict_of, judged)],
+        [*map(verdict_of, judged), *chain(*map(story_of, widgets(person, MistakeCard)))],
         step.question.question if forms else "",
         [button.text() for button in choices],
         [*leading_buttons(person)],
@@ -147,6 +154,9 @@ def window_moves(qtbot, person: Person, turns: Iterator[str]) -> Iterator[Move]:
             lambda: all(view.main.isEnabled() for view in widgets(person, ConsequenceView)),
             timeout=60_000,
         )
+        for view in widgets(person, ConsequenceView):
+            if widgets(person, MistakeCard) and view.main.text() == SKIP:
+                view.main.click()
         screen, marks = window_screen(person), []
         turn = next(turns) if screen.question else ""
         if turn == "later" and "Answer later" in screen.buttons:

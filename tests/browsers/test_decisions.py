@@ -31,6 +31,7 @@ def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, browser, 
     assert not browser.texts(".chapters li")
     assert not browser.find(".timeline").is_displayed()
     browser.click(".question button")
+    browser.skip_own_story()
     browser.wait_until(browser.find(".timeline").is_displayed)
 
 
@@ -41,3 +42,15 @@ def test_the_facts_of_a_decision_wait_until_they_are_true(qapp, browser, tmp_pat
     browser.press(Keys.END)
     browser.wait_until(lambda: browser.texts(".question"))
     assert "You have voted for S1" in browser.text(".question")
+
+
+def test_a_wrong_decision_in_a_teachers_moment_plays_up_to_the_rule(qapp, browser, tmp_path):
+    (shared,) = prepared(slide_of("RequestVote S3 -> S2")).shared_runs("Mine")
+    browser.open(write_page(tmp_path / "page.html", shared))
+    browser.run("const wait = setTimeout; window.setTimeout = run => wait(run)")
+    browser.press(Keys.END)
+    browser.click(".question button", "Yes")
+    browser.wait_until(lambda: browser.texts(".own-story .judged.broken"))
+    assert not browser.find(".cluster").is_displayed()
+    browser.press(Keys.ENTER)
+    assert browser.text(".rule")

@@ -146,9 +146,21 @@ def test_a_wrong_decision_plays_up_to_both_endings(tablet):
     tablet.go_on()
     tablet.tap(".question button", "Yes")
     tablet.answer()
-    tablet.click(".lead", "Watch what this causes")
-    tablet.wait_until(lambda: len(tablet.texts(".endings canvas")) == 2)
+    tablet.wait_until(lambda: tablet.texts(".own-story .judged.broken"))
+    tablet.click(".lead")
+    assert len(tablet.texts(".endings canvas")) == 2
     assert "two leaders" in tablet.text(".endings .broken")
+
+
+def test_a_wrong_decision_is_stored_before_its_story_ends(tablet):
+    tablet.run("window.setTimeout = () => {}")
+    tablet.tap(".item", "Election")
+    tablet.go_on()
+    tablet.tap(".question button", "Yes")
+    tablet.answer()
+    assert tablet.texts(".own-story")
+    tablet.reload()
+    assert "Unsafe" in tablet.text(".judged")
 
 
 def test_a_number_can_be_typed(tablet, assignment):

@@ -70,10 +70,16 @@ def phone(request: pytest.FixtureRequest, folder: Path) -> Iterator[Tablet]:
     phone.close()
 
 
-def answer(page: Tablet, text: str) -> None:
+def choose(page: Tablet, text: str) -> None:
     page.click(".choices button", text)
     if page.texts(".confirm"):
         page.click(".confirm")
+
+
+def answer(page: Tablet, text: str) -> None:
+    choose(page, text)
+    page.skip_own_story()
+    if page.texts("#go"):
         page.go_on(".judged")
     else:
         page.wait_until(lambda: page.texts(".judged"))
@@ -101,6 +107,29 @@ def test_a_wrong_answer_is_explained_alone_after_its_message_has_arrived(page):
     assert picture(page) != asked
     assert "The request has arrived." in page.text(".verdict .explanation")
     assert not page.text(".narration, .asked, .sentence")
+
+
+def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
+    page.run("window.setTimeout = () => {}")
+    choose(page, "No")
+    assert page.texts(".own-story li")
+    page.go_on(".outcome")
+    assert not page.texts(".endings, .explanation")
+    page.click(".lead")
+    assert len(page.texts(".endings canvas, .reason")) == 3
+
+
+def test_a_careful_decision_is_not_red(page):
+    answer(page, "No")
+    assert not page.texts(".judged.broken")
+
+
+@pytest.mark.parametrize("page", ["lesson"], indirect=True)
+def test_neither_keys_nor_another_step_lead_past_the_story(page):
+    choose(page, "No")
+    page.press(Keys.END, Keys.PAGE_DOWN, Keys.PAGE_UP)
+    assert page.texts(".own-story")
+    assert not page.texts(".verdict")
 
 
 def test_the_keyboard_opens_a_folded_passage_with_its_picture_and_returns(page):

@@ -46,11 +46,13 @@ def predicted_decision(run: Session, start: Cursor, question: DecisionQuestion) 
     # A wrong answer continues without the run's actions, so ask after the last one.
     if acts := [*branch.act_numbers(start.count, arrival.count - 1)]:
         start = Cursor(branch, max(acts) + 1, branch.time_at(max(acts) + 1))
+    asked = Cursor(branch, *arrival.on_its_way(start))
     return Prediction(
         question.posed(decision, len(run.history.servers_at(branch, arrival.count))),
-        Cursor(branch, *arrival.on_its_way(start)),
+        asked,
         Cursor(branch, arrival.count, branch.time_at(arrival.count)),
         float(decision.right),
+        story_start=asked,
     )
 
 

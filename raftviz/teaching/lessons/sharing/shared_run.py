@@ -81,6 +81,8 @@ class Prediction:
     asked: Cursor
     known: Cursor
     correct: float | None
+    story_start: Cursor | None = None
+    """Where the story of a wrong decision begins, or None if none plays. ``asked`` can be on another branch."""
 
     @property
     def has_viewpoint(self) -> bool:
@@ -268,7 +270,7 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
         if step.study and step.title == lesson.title
         else f"{lesson.title}: {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
-        (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end)),
+        (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end, is_test=lesson.is_test)),
         lesson.pictures,
         shows_notes=False,
         secrecy=without_answers(run.secrecy, step.predictions),
@@ -290,14 +292,17 @@ def _on_last_branch(position: Cursor, end: Cursor) -> Cursor:
     return Cursor(end.branch, count, min(time_us, end.time_us))
 
 
-def _step_passages(parts: Sequence[StepPart], end: Cursor) -> Iterator[RunPassage]:
+def _step_passages(
+    parts: Sequence[StepPart], end: Cursor, *, is_test: bool
+) -> Iterator[RunPassage]:
     """Yield the passages of a solved step that ends at the position ``end``."""
     for part in parts:
         positions = part.start.cursor, result_position(part), part.end.cursor
         start, result, following = (_on_last_branch(position, end) for position in positions)
         yield from filter(None, map(block_text, narrated_blocks(part)))
         if answer := part.answer:
-            yield Prediction(answer.question, start, result, answer.correct.value)
+            story_start = answer.asked_at if answer.decision and not is_test else None
+            yield Prediction(answer.question, start, result, answer.correct.value, story_start)
         elif (played := played_blocks(part)) and following.count > start.count:
             yield PlayedWork(tuple(played), start, result, following)
         else:  # Nothing plays, so the texts would fold unread.

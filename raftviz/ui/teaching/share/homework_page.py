@@ -38,21 +38,20 @@ from raftviz.teaching.lessons.sharing.page_passages import (
 from raftviz.teaching.lessons.sharing.part_pictures import part_pictures
 from raftviz.teaching.lessons.sharing.shared_run import block_text
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
-from raftviz.ui.teaching.share.homework_questions import (
-    HomeworkQuestions,
-    Preparing,
-    tapped_answers,
-)
+from raftviz.ui.teaching.share.drawings import Drawings
+from raftviz.ui.teaching.share.homework_questions import HomeworkQuestions, tapped_answers
 from raftviz.ui.teaching.share.page_html import cover_html, page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
+from raftviz.ui.teaching.share.story_pictures import Preparing
 
 _SCRIPTS = (
     "passages",
     "hand_in",
     "homework_store",
     "homework_delivery",
-    "homework_stage",
+    "picture_stage",
+    "wrong_decision",
     "homework_step",
 )
 
@@ -64,7 +63,7 @@ class HomeworkPageExport:
         self.progress = 0.0
         """The finished part of the export, from 0 to 1."""
         self._assignment, self._path = assignment, path
-        self._pictures = StagePictures()
+        self._pictures = StagePictures(Drawings())
         self._questions = HomeworkQuestions(self._pictures)
 
     def working(self) -> Generator[None, None, None]:

@@ -1,6 +1,6 @@
 """Prepares a question for the page of an assignment: its answers, and what each wrong answer causes."""
 
-from collections.abc import Generator, Mapping
+from collections.abc import Mapping
 
 from raftviz.core.explain import decision_text
 from raftviz.core.session.selection import Picked
@@ -14,12 +14,9 @@ from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart
 from raftviz.teaching.lessons.running.step_progress import Answer
-from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
-from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
+from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.questions.point_answers import (
     are_all_drawn,
     point_answers,
@@ -27,8 +24,7 @@ from raftviz.ui.teaching.lessons.questions.point_answers import (
 )
 from raftviz.ui.teaching.share.page_html import text_tree
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
-
-Preparing = Generator[None, None, dict[str, object]]
+from raftviz.ui.teaching.share.story_pictures import Preparing, story_pictures, wrong_decision
 
 
 def tapped_answers(run: LessonRun, part: StepPart, answer: Answer) -> Mapping[Picked, float]:
@@ -53,6 +49,7 @@ class HomeworkQuestions:
         )
         if decision := answer.decision:
             details = yield from self._decision(run.session, answer, decision)
+            details["playsAtOnce"] = not run.lesson.is_test
         else:
             details = {**self._prediction(run, answer), "hasStop": part.is_decided_by_event}
         return {
@@ -94,7 +91,7 @@ class HomeworkQuestions:
 
     def _belief(self, session: Session, variant: str) -> dict[str, object]:
         """Return the run in which Raft works as a wrong answer assumes."""
-        played = result_of(self._played(of_belief(session, variant)))
+        played = result_of(story_pictures(self._pictures, of_belief(session, variant)))
         return {"text": f"Suppose that {belief_text(variant)}.", **played}
 
     def _decision(self, session: Session, answer: Answer, decision: OpenDecision) -> Preparing:
@@ -109,8 +106,8 @@ class HomeworkQuestions:
                 "words": entries and entries.words(value),
             }
             if not decision.is_right(value):
-                choice["consequence"] = yield from self._consequence(
-                    session, answer, decision, value
+                choice["consequence"] = yield from wrong_decision(
+                    self._pictures, session, answer.asked_at, decision, value
                 )
             choices.append(choice)
         return {
@@ -125,30 +122,3 @@ class HomeworkQuestions:
             "none": entries and entries.none,
             "reach": entries and entries.reach,
         }
-
-    def _consequence(
-        self, session: Session, answer: Answer, decision: OpenDecision, value: int
-    ) -> Preparing:
-        found = yield from find_consequence(session.checker, answer.asked_at, decision, value)
-        return (yield from self._played(of_decision(session, answer.asked_at, decision, found)))
-
-    def _played(self, played: SideStory) -> Preparing:
-        """Return the picture after each scene, and both endings."""
-        assert played.endings is not None
-        run = played.run
-        playback = [self._pictures.stage(resting_picture(run, played.opening))]
-        for scene, text in enumerate(run.texts):
-            run.finish(scene)
-            playback.append(self._pictures.stage(resting_picture(run, text)))
-            yield
-        reach = max(side.table.last_index for side in played.endings)
-        endings = [
-            {
-                **self._pictures.ending(side.table, reach),
-                "title": side.title,
-                "caption": side.text,
-                "isHarm": side.tone == "broken",
-            }
-            for side in played.endings
-        ]
-        return {"playback": playback, "endings": endings, "hasPremise": played.has_premise}

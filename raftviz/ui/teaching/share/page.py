@@ -4,7 +4,7 @@ The page contains no Raft. raftviz lists which symbols are where after each even
 ``assets/page`` only paints them and moves them between two events.
 """
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 from typing import Any
@@ -61,14 +61,16 @@ from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
-from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
+from raftviz.ui.teaching.share.chart_tracks import timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.pause_tracks import PauseTracks
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+from raftviz.ui.teaching.share.stage_pictures import StagePictures
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
+from raftviz.ui.teaching.share.story_pictures import wrong_decisions
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about fifteen."""
@@ -78,6 +80,8 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
+
+_SCRIPTS = "passages", "picture_stage", "wrong_decision"
 
 _AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
@@ -110,7 +114,8 @@ class PageExport:
         """The ids of the symbols that the legend explains for each slide."""
         self._family = QFont().family()
         self._diagram = ShapeSymbols(self._drawings, self._family)
-        self._charts = ChartSymbols(self._drawings)
+        self._pictures = StagePictures(self._drawings)
+        self._charts = self._pictures.charts
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
@@ -136,11 +141,11 @@ class PageExport:
             "hold": HOLD_S,
             "rest": REST_MS,
             "plainWeight": Weight.DETAIL,
-            **self._drawings.data,
+            **self._pictures.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}
         write_atomically(
-            self._path, page_html("page", self._title, "passages", data=data, runs=runs)
+            self._path, page_html("page", self._title, *_SCRIPTS, data=data, runs=runs)
         )
         self.progress = 1.0
 
@@ -170,6 +175,12 @@ class PageExport:
         for time_us, speed in speed_changes(stretches):
             speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
             yield
+        stories = {}
+        for at, passage in enumerate(run.passages):
+            if isinstance(passage, Prediction):
+                stories[at] = yield from wrong_decisions(
+                    self._pictures, _session(run), passage, run.secrecy.details
+                )
         return {
             "title": run.title,
             "start": start_us + (times.start_us if times.day_us is None else times.day_us),
@@ -180,7 +191,7 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
-            "passages": [*_passages(run, first)],
+            "passages": [*_passages(run, first, stories)],
             "lesson": run.lesson,
             "hasSliders": run.study is not None,
             "proof": [text_tree(line, {}) for line in run.proof],
@@ -381,16 +392,18 @@ def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
         yield title_of(variant.name), *description_parts(variant)
 
 
-def _passages(run: SharedRun, stretch: Stretch) -> Iterator[dict[str, object]]:
+def _passages(
+    run: SharedRun, stretch: Stretch, stories: Mapping[int, object]
+) -> Iterator[dict[str, object]]:
     """Yield the texts, questions and tasks. In a lesson, each has its moment and the line to which it folds."""
     texts: list[str] = []
-    for passage in run.passages:
+    for at, passage in enumerate(run.passages):
         if isinstance(passage, str):
             texts.append(passage)
             continue
         if isinstance(passage, Prediction):
             yield from _narration(texts, run, stretch, passage.asked)
-            yield _question(passage, stretch)
+            yield {**_question(passage, stretch), "stories": stories[at]}
         else:
             yield from _narration(texts, run, stretch, passage.start)
             yield {

@@ -57,9 +57,9 @@ Spot = tuple[int, float, float]
 class StagePictures:
     """Converts moments to pictures. A picture is a list of symbols with their positions."""
 
-    def __init__(self) -> None:
+    def __init__(self, drawings: Drawings) -> None:
         family = QFont().family()
-        self._drawings, self._spots = Drawings(), Table()
+        self._drawings, self._spots = drawings, Table()
         self._shapes, self._typeface = ShapeSymbols(self._drawings, family), QtTypeface(family)
         self.charts = ChartSymbols(self._drawings)
 

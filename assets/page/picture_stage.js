@@ -11,9 +11,9 @@ function leastScale(targets) {
   return Math.min(1.5, data.finger / Math.min(...distances));
 }
 
-class HomeworkStage {
-  constructor() {
-    this.node = element("section.card.stage");
+class PictureStage {
+  constructor(node) {
+    this.node = node;
     this.panels = element("div.panels");
   }
 

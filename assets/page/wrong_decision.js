@@ -1,0 +1,37 @@
+// Leads through a wrong decision: its story, its verdict, and then both endings. The window has the same order.
+// raftviz/ui/teaching/share/story_pictures.py prepares the pictures and the words.
+
+/** Return a verdict about a wrong decision. Only an unsafe one is red. */
+const mistakeLine = (line, { isUnsafe }) => element(isUnsafe ? "p.judged.broken" : "p.judged", line);
+
+/** Play a story on a `PictureStage`.
+ * `lead` shows an element in the column, and gives the main button a text and a function.
+ * The elements of the `explanation` appear with Raft's ending. After that, the button calls `goOn`. */
+function playWrongDecision(stage, story, { question, explanation, lead, goOn }) {
+  const { playback, endings, hasPremise, words } = story;
+  const [opening, ...moves] = playback.map(({ caption }) => caption);
+  const column = (told, ...after) => {
+    const isOver = told === moves.length;
+    return element(
+      "div.own-story",
+      element("p.answered", question),
+      element("p.given", words.given),
+      hasPremise && element("p", opening),
+      element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
+      isOver && element("p.outcome", endings[0].caption),
+      isOver && mistakeLine(words.verdict, story),
+      ...after,
+    );
+  };
+  const compare = () => {
+    stage.showEndings(endings);
+    lead(column(moves.length, element("div.explanation", ...explanation)), words.goOn, goOn);
+  };
+  const onPicture = (index) => {
+    if (index < moves.length) lead(column(index), words.skip, () => stage.showPlayback(pictures, moves.length));
+    else lead(column(index), words.compare, compare);
+  };
+  const pictures = { pictures: playback, title: "With your answer, picture", onPicture };
+  stage.showPlayback(pictures, hasPremise ? 0 : 1, !stillness.matches);
+  stage.node.scrollIntoView({ block: "nearest" });
+}

@@ -1,0 +1,88 @@
+"""Prepares the story of a wrong answer for a page: a picture after each move, both endings, and the words."""
+
+from collections.abc import Generator
+
+from raftviz.core.explain import decision_text
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.core.sim.details import Details
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
+from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
+from raftviz.teaching.lessons.sharing.shared_run import Prediction
+from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.stories.story import SideStory
+from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP
+from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
+from raftviz.ui.teaching.decisions.played_consequence import of_decision
+from raftviz.ui.teaching.lessons.questions.decide_card import CONTINUE_WITH_RAFT
+from raftviz.ui.teaching.share.stage_pictures import StagePictures
+
+_GOES_ON = "The run goes on with Raft's answer."
+_WITHOUT_BAD_LUCK = "The run goes on with Raft's answer, and without the bad luck."
+
+Preparing = Generator[None, None, dict[str, object]]
+
+
+def wrong_decisions(
+    pictures: StagePictures, home: Session, prediction: Prediction, details: Details
+) -> Preparing:
+    """Return the story and the broken rule for each wrong answer on a shared page. Only a decision has any."""
+    question, start = prediction.question, prediction.story_start
+    decision = question.decision if isinstance(question, DecisionQuestion) else None
+    if decision is None or start is None:
+        return {}
+    stories: dict[str, object] = {}
+    for answer in decision.answers:
+        if not decision.is_right(answer):
+            story = yield from wrong_decision(pictures, home, start, decision, answer, details)
+            rule = missing_rule_text(change_of(decision, answer), home.moment)
+            stories[str(answer)] = {**story, "rule": rule}
+    return stories
+
+
+def wrong_decision(
+    pictures: StagePictures,
+    home: Session,
+    start: Cursor,
+    decision: OpenDecision,
+    answer: int,
+    details: Details | None = None,
+) -> Preparing:
+    """Return what ``wrong_decision.js`` plays after a wrong answer to the decision at ``start``."""
+    found = yield from find_consequence(home.checker, start, decision, answer)
+    story = of_decision(home, start, decision, found, details=details)
+    words = {
+        "given": decision_text.answer_line(str(decision_text.answer_text(decision, answer))),
+        "verdict": f"✗ {decision_text.verdict_title(decision, answer)}.",
+        "judged": decision_text.verdict_line(decision, answer),
+        "reason": str(decision_text.verdict_text(decision)),
+        "skip": SKIP,
+        "compare": SAME_BAD_LUCK if story.has_bad_luck else BOTH_ENDINGS,
+        "goOn": CONTINUE_WITH_RAFT,
+        "afterwards": _WITHOUT_BAD_LUCK if story.has_bad_luck else _GOES_ON,
+    }
+    played = yield from story_pictures(pictures, story)
+    return {**played, "words": words, "isUnsafe": decision.is_unsafe(answer)}
+
+
+def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
+    """Return the picture before the first move and after each move, and both endings."""
+    assert story.endings is not None
+    run = story.run
+    playback = [pictures.stage(resting_picture(run, story.opening))]
+    for scene, text in enumerate(run.texts):
+        run.finish(scene)
+        playback.append(pictures.stage(resting_picture(run, text)))
+        yield
+    reach = max(side.table.last_index for side in story.endings)
+    endings = [
+        {
+            **pictures.ending(side.table, reach),
+            "title": side.title,
+            "caption": side.text,
+            "isHarm": side.tone == "broken",
+        }
+        for side in story.endings
+    ]
+    return {"playback": playback, "endings": endings, "hasPremise": story.has_premise}
