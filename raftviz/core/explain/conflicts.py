@@ -369,11 +369,14 @@ class _Conflict:
         if earlier and earlier.passenger:
             key = earlier.result
         values = self._outdated_and_current(write, key)
+        tiles = self._one_copy(write) if write else frozenset()
         if earlier and wrong.passenger:
             values = self._sellers(earlier, wrong)
+            if wrong.entry:  # Alone, the first sale would look like the faulty one.
+                tiles |= self._one_copy(wrong.entry)
         return Harm(
             (earlier.broken, wrong.broken) if earlier else (wrong.broken,),
-            self._one_copy(write) if write else frozenset(),
+            tiles,
             servers=violation.servers,
             values=values,
             key=key,

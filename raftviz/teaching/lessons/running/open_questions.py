@@ -87,9 +87,10 @@ def secrecy_of(
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
     hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
-    if "commits" in hidden and hides_conclusions and progress.answers and not questions:
-        # The step has hidden the commits for its questions, so the picture now shows the answer.
-        change, hides_conclusions = change.then(DetailChange(frozenset({"commits"}))), False
+    returning = hidden & {"commits", "values"}
+    if returning and hides_conclusions and progress.answers and not questions:
+        # The step has hidden these details for its questions, so the picture now shows the answer.
+        change, hides_conclusions = change.then(DetailChange(returning)), False
     hides_clients = bool(questions) and hides_conclusions and "commits" in change.hidden
     asked = questions.get(progress.block_index)
     # To find a bug, students experiment and move freely in time.
@@ -124,7 +125,7 @@ def secrecy_of(
 def secrecy_after(answer: Answer, progress: StepProgress, servers: int, level: Details) -> Secrecy:
     """Return what the story of an answer must not show. It is the same if the question stays open."""
     answered = progress.copy()
-    if progress.question is answer.question:
+    if progress.question is answer.question or progress.hidden_answer is answer:
         answered.answers[progress.block_index] = attrs.evolve(answer, is_revealed=True)
     return secrecy_of(answered, servers, level, shows_past=True)
 

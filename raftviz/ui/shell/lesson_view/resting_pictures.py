@@ -97,6 +97,9 @@ class WindowStudent:
             if review := self._lessons.side_trips.review:
                 yield from (f"{name}-{part}" for part in self._watching(review))
                 self._lessons.side_trips.close()
+                if waiting := self._run.current.hidden_answer:
+                    self._lessons.steps.play_on()
+                    self._wait(waiting.question.within_us)
                 yield f"{name}-return"
                 if self._run.current.block_index == detour.block and self._run.shown_decision:
                     self._lessons.steps.answer(self._run.shown_decision.right)
@@ -140,7 +143,7 @@ class WindowStudent:
         """Perform and remove statements of the solution, until the open tasks are done."""
         progress, tasks = self._run.current, self._lessons.tasks
         omitted, passage = 0, progress.passage
-        while statements and self._has_tasks():
+        while statements and self._has_tasks() and not progress.action_to_play:
             if progress.passage > passage and self._run.passages.shows_narration:
                 passage = progress.passage
                 yield f"passage-{passage + 1}"

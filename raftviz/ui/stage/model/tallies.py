@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import last_move
-from raftviz.core.sim.decisions.decision import COMMIT
+from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.details import Detail
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -107,7 +107,7 @@ def tallies_at(moment: Moment, hosts: Iterable[Host]) -> Iterator[Tally]:
 
 def _has_tally(moment: Moment, host: Host, count: QuorumCount) -> bool:
     secrecy = moment.secrecy
-    if secrecy.viewpoint and secrecy.viewpoint.decision == COMMIT and count.what is Counted.READ:
+    if secrecy.viewpoint and secrecy.viewpoint.decision != READ and count.what is Counted.READ:
         return False
     needs_others = count.voters != (host.id,) and any(group.needed for group in count.groups)
     has_slots = count.is_plain or _counts_repeats(moment, host, count)

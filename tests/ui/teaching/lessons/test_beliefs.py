@@ -4,8 +4,7 @@ import re
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -17,7 +16,9 @@ from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
-from tests.teaching.lessons.sample_lessons import HEAD
+from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
+from tests.teaching.lessons.sample_ideas import CURE, WINNERS
+from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow
 
@@ -68,15 +69,17 @@ def panel(person: Person) -> LessonPanel:
     return view
 
 
-def cards(person: Person) -> list[BeliefCard]:
-    return [card for card in panel(person).findChildren(BeliefCard) if card.isVisible()]
+def cards(person: Person) -> list[BeliefCard | IdeaCard]:
+    found = [*panel(person).findChildren(BeliefCard), *panel(person).findChildren(IdeaCard)]
+    return [card for card in found if card.isVisible()]
 
 
 @pytest.mark.slow
-def test_a_wrong_answer_offers_a_run(person: Person, tmp_path: Path) -> None:
+def test_a_wrong_answer_plays_its_run_at_once(person: Person, tmp_path: Path) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
-    (card,) = cards(person)
-    assert card.watch.isVisible()
+    assert person.window.lessons.side_trips.is_away
+    assert person.session.playback.playing
+    assert person.window.lessons.run.current.hidden_answer
 
 
 @pytest.mark.slow
@@ -111,15 +114,17 @@ def test_a_bug_that_the_student_must_find_is_not_named(person: Person, tmp_path:
 @pytest.mark.slow
 def test_the_lesson_continues_after_the_run(person: Person, tmp_path: Path, qtbot: QtBot) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
-    lessons, lesson_session = person.window.lessons, person.session
+    lessons, lesson_session = person.window.lessons, person.window.controller.own_session
     run = lessons.run
-    QTest.mouseClick(cards(person)[0].watch, Qt.MouseButton.LeftButton)
     qtbot.waitUntil(lambda: person.window.lessons.side_trips.is_away)
     assert person.session is not lesson_session
     person.press("Escape")
     qtbot.waitUntil(lambda: lessons.run is run)
     assert person.session is lesson_session
-    assert len(cards(person)) == 1
+    person.wait(1, frames=20)
+    assert run.current.is_done
+    panel(person).findChild(QPushButton, "replay-idea").click()
+    assert lessons.side_trips.is_away
 
 
 @pytest.mark.slow
@@ -127,7 +132,6 @@ def test_the_run_plays_until_the_property_is_violated(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
-    QTest.mouseClick(cards(person)[0].watch, Qt.MouseButton.LeftButton)
     qtbot.waitUntil(lambda: person.window.lessons.side_trips.is_away)
     assert person.session.playback.playing
     while person.session.playback.playing:
@@ -142,7 +146,6 @@ def test_the_lesson_stays_closed_if_the_student_opens_something_else(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
-    QTest.mouseClick(cards(person)[0].watch, Qt.MouseButton.LeftButton)
     qtbot.waitUntil(lambda: person.window.lessons.side_trips.is_away)
     other = Session.of_settings(Settings(seed=5))
     person.window.controller.open(other)
@@ -164,6 +167,43 @@ def test_each_bug_that_an_answer_can_imply_has_a_run_with_its_harm(name: str) ->
     assert re.fullmatch(r"[A-Z].*\.", played.endings[0].text)
     assert run.violations or VARIANTS[name].violates == "liveness"
     assert not played.endings[1].table.harm
+
+
+@pytest.mark.long
+class TestWrongIdeas:
+    def test_the_answer_is_stored_while_its_story_plays(self, person, tmp_path) -> None:
+        choose(person, tmp_path / "a.md", CURE, "All servers")
+        lessons = person.window.lessons
+        assert lessons.side_trips.is_away
+        assert [*lessons.progress.answers(lessons.run).values()] == [False]
+
+    def test_skipping_tells_the_whole_story(self, person, tmp_path) -> None:
+        choose(person, tmp_path / "a.md", CURE, "All servers")
+        cards(person)[0].view.main.click()
+        story = cards(person)[0].view.story
+        assert (len(story.sentences), story.outcome.text()) == (2, "The client waits.")
+
+    def test_a_second_try_follows_the_story(self, person, tmp_path) -> None:
+        body = CURE.replace("- [x]", "try_again: yes\n- [x]")
+        choose(person, tmp_path / "a.md", body, "All servers")
+        for _ in range(2):
+            cards(person)[0].view.main.click()
+        person.wait(0.1)
+        give_answer(person.window, "A majority")
+        assert person.window.lessons.run.current.is_done
+
+    def test_an_idea_that_does_not_fail_is_not_played(self, person, tmp_path) -> None:
+        body = CURE.replace("variant-on commit_needs_all", "")
+        choose(person, tmp_path / "a.md", body, "All servers")
+        assert not person.window.lessons.side_trips.is_away
+
+    def test_a_misjudged_election_plays_beside_the_lesson(self, person, tmp_path) -> None:
+        lessons = person.window.lessons
+        assert lessons.open(lesson_file(tmp_path, WINNERS))
+        lessons.steps.answer(0.0)
+        lessons.side_trips.continue_review()
+        sessions = person.session, lessons.run.session
+        assert [each.moment.state.hosts[2].server.leader_id for each in sessions] == [2, 1]
 
 
 OUTDATED_LOG = """---
