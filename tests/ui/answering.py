@@ -14,6 +14,12 @@ def open_form(widget: QWidget) -> AnswerForm:
     return form
 
 
+def pass_story(lessons) -> None:
+    """If a wrong decision plays, skip its story and its endings. A second try can follow."""
+    while lessons.side_trips.decided:
+        lessons.steps.read_on()
+
+
 def give_answer(widget: QWidget, answer: float | str) -> None:
     """Mark and confirm the answer with this value, or the answer of a list with this text."""
     form = open_form(widget)

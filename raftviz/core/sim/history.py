@@ -502,6 +502,8 @@ class History:
         """The bugs that a lesson enables, but has not explained yet. The window does not name them."""
         self.is_bug_hunt: bool = False
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
+        self.hides_right_answers = False
+        """Whether a student will decide again. Then a new wrong decision does not say what Raft would do."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.client_plan = ClientPlan()
         self.planned_servers = 0

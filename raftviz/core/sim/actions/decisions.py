@@ -35,7 +35,7 @@ class Decide(MessageAction):
         now = world.time_us
         flight = continued(found.release(now), now, arrives_us=now, lost_us=None, lost_why="")
         decision = self._fitting(world, flight)
-        wrong, network = mistake(decision, self.answer), world.network
+        wrong, network = mistake(world, decision, self.answer), world.network
         if wrong and not network.is_overruled:
             network = attrs.evolve(network, is_overruled=True)
         world.schedule_flight(flight)

@@ -60,19 +60,22 @@ _TRUE_ANYWAY = {
 """For each decision, the reasons whose facts hold after a wrong answer. All others would defend it."""
 
 
-def mistake(decision: OpenDecision, answer: int) -> Because:
+def mistake(world: World, decision: OpenDecision, answer: int) -> Because:
     """Return the explanation that names a wrong answer and Raft's answer, or nothing for a right answer."""
     if decision.is_right(answer):
         return ()
     did, raft = decision.deed(answer), decision.deed(decision.right)
     reason = decision.reason(as_you=False)
-    return explain(DECIDED, decision.server.id, did=str(did), raft=str(raft), why=str(reason))
+    (wrong,) = explain(DECIDED, decision.server.id, did=str(did), raft=str(raft), why=str(reason))
+    if world.history.hides_right_answers:
+        wrong = replace(wrong, wording="{me} followed your decision to {did}.")
+    return (wrong,)
 
 
 def deliver_with_answer(world: World, decision: OpenDecision, answer: int) -> None:
     """Deliver the message of a decision, which is no longer in flight."""
     flight, host = decision.flight, world.hosts[decision.server.id]
-    event, wrong = Delivered(flight), mistake(decision, answer)
+    event, wrong = Delivered(flight), mistake(world, decision, answer)
     cluster = attrs.evolve(world.cluster_of(host.id), rules=RULES)
     try:
         if wrong and decision.name != d.SAVE:

@@ -61,19 +61,29 @@ def review_mistake(
     If a second try has corrected the mistake, wait at the decision, from where the endings come next.
     """
     assert mistake.decision is not None
-    # An open question hides what the story must show, such as commits.
-    home, spoilers = copy.copy(run.session), run.session.spoilers
-    secrecy = secrecy_after(mistake, run.current, run.lesson.servers, spoilers.details)
-    home.spoilers = attrs.evolve(spoilers, of_lesson=lambda: secrecy)
+    is_open = run.current.question is mistake.question
+    home = _story_home(run, mistake, is_open=is_open)
 
     def begin(_: SideStory) -> None:
         player.show_stop(0)
         if not is_corrected:
             player.play()
 
-    is_open = run.current.question is mistake.question
     player.put_on_stage(_still_picture(home, mistake.decision, mistake.asked_at))
     player.find(_mistake_story(home, mistake, is_open=is_open, is_corrected=is_corrected), begin)
+
+
+def _story_home(run: LessonRun, mistake: Answer, *, is_open: bool) -> Session:
+    """Return a copy of the lesson's session that has the secrets of the story.
+
+    An open question hides what the story must show, such as commits. Only Raft's answer stays secret.
+    """
+    home = copy.copy(run.session)
+    secrecy = secrecy_after(mistake, run.current, run.lesson.servers, home.spoilers.details)
+    home.spoilers = attrs.evolve(home.spoilers, of_lesson=lambda: secrecy)
+    home.history = copy.copy(home.history)
+    home.history.hides_right_answers = is_open
+    return home
 
 
 def _mistake_story(
@@ -91,6 +101,4 @@ def _mistake_story(
         opening = f"Your first answer was “{answer_text(decision, answer)}”. {opening}".strip()
     if is_open:
         story = attrs.evolve(story, endings=None, outcome=found.yours.ending)
-    return attrs.evolve(
-        story, opening=opening, skips_moves=is_corrected, has_bad_luck=found.kind == "harm"
-    )
+    return attrs.evolve(story, opening=opening, skips_moves=is_corrected)

@@ -61,6 +61,7 @@ def answer_questions(person: Person, *, right: bool) -> None:
         others = question.choices(run.lesson.settings.servers) or (value + 1,)
         lessons.steps.answer(value if right else next(other for other in others if other != value))
         lessons.steps.skip_to_verdict()
+        lessons.side_trips.close()
         if waiting := run.current.hidden_answer:
             run.session.advance_to(waiting.correct.time_us)
             person.window.controller.refresh()

@@ -45,7 +45,7 @@ def test_the_proof_comes_with_the_verdict_on_a_wrong_decision(opened):
     lessons = student.place.lessons
     while decision := student.run.current.open_decision:
         lessons.steps.answer(float(not decision.right))
-    student.place.buttons.on.click()
+    lessons.side_trips.close()
     QApplication.processEvents()
     assert any(card.isVisible() for card in student.place.findChildren(ProofCard))
 

@@ -54,6 +54,9 @@ def decide(person, *, is_right):
         next(solving)
     at = run.current.block_index
     lessons.steps.answer(decision.right if is_right else other_answer(decision))
+    if run.current.block_index == at:
+        lessons.steps.answer(other_answer(decision))
+    lessons.side_trips.close()
     person.window.controller.set_speed(1)
     play(person)
     return run.current.answers[at]
@@ -122,9 +125,10 @@ def test_a_verdict_outlines_the_compared_entries(person, lesson, number, compare
 @pytest.mark.long
 def test_the_explanation_is_away_only_while_the_consequence_is_shown(person):
     trips = open_step(person, *DECISIONS[0]).side_trips
-    explanation = explanation_of(decide(person, is_right=False))
+    answer = decide(person, is_right=False)
+    explanation = explanation_of(answer)
+    trips.show(answer)
     trips.review.finish_search()
-    trips.review.play()
     assert explanation.isdisjoint(sizes_of_texts(person))
     trips.review.leave()
     assert explanation.issubset(sizes_of_texts(person))

@@ -15,6 +15,7 @@ from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
+from tests.ui.answering import pass_story
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -71,6 +72,7 @@ def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: 
         person.clock.now_s += 80
         assert not home.is_shown
         decide(person, right=number > 0)
+        pass_story(person.window.lessons)
     main_button(person).click()
     assert [review.topic for review in store.reviews.all()] == [
         "terms",
@@ -110,15 +112,25 @@ def test_a_round_stores_only_its_first_answer(person: Person, qtbot: QtBot) -> N
 
 
 @pytest.mark.long
-def test_after_a_wrong_answer_the_message_arrives_and_the_consequence_is_offered(
+def test_after_a_wrong_answer_its_story_plays_before_the_message_arrives(
     person: Person, qtbot: QtBot
 ) -> None:
     lessons = person.window.lessons
     open_round(person, qtbot, person.home("practice/up-to-date")["main"])
     flight = lessons.run.current.open_decision.flight
     decide(person, right=False)
+    assert lessons.side_trips.is_away
+    pass_story(lessons)
     assert flight.id not in person.state.flights
-    assert lessons.side_trips.review is not None
+
+
+@pytest.mark.long
+def test_a_round_is_stored_before_its_second_try(person: Person, qtbot: QtBot) -> None:
+    reviews = person.window.lessons.progress.store.reviews
+    open_round(person, qtbot, person.home("practice/conflicts")["main"])
+    for right in (False, True):
+        decide(person, right=right)
+        assert [review.is_right for review in reviews.all()] == [False]
 
 
 def test_another_student_does_not_continue_the_sitting(person: Person, qtbot: QtBot) -> None:
@@ -268,6 +280,8 @@ def test_the_stage_takes_the_answer_after_a_consequence_was_left(
     if way_out == "restart":
         window.lessons.steps.reset()
     else:
+        decide(person, right=True)
+        pass_story(window.lessons)
         open_round(person, qtbot, main_button(person))
     qtbot.wait(1)  # The old cards withdraw their questions.
     assert set(window.stage.logs.answers.marks.values()) == {"candidate"}

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine, FoldedLines
 from raftviz.ui.teaching.lessons.control.step_controller import CONTINUE, RETURN
-from raftviz.ui.teaching.lessons.questions.decide_card import FOLLOWS_RAFT
+from raftviz.ui.teaching.lessons.questions.decide_card import GOES_ON, WITHOUT_BAD_LUCK
 from tests.teaching.lessons.sample_lessons import (
     FIVE,
     REPAIR,
@@ -339,27 +339,12 @@ def test_a_role_has_no_label_before_its_step(opened):
 
 @pytest.mark.long
 @pytest.mark.parametrize("is_wrong", [False, True])
-def test_only_a_wrong_decision_says_that_the_picture_follows_raft(opened, is_wrong):
+def test_only_a_wrong_decision_says_that_the_lesson_goes_on_with_raft(opened, is_wrong):
     student = opened(REPAIR, REPAIR_HEAD)
     answer(student, float(student.run.current.open_decision.right ^ is_wrong))
+    student.place.lessons.side_trips.close()
     QApplication.processEvents()
-    assert (FOLLOWS_RAFT in words(student.place)) == is_wrong
-
-
-def test_each_sentence_of_a_story_waits_for_its_picture(opened):
-    student, told = opened(REPAIR, REPAIR_HEAD), set()
-    answer(student, float(not student.run.current.open_decision.right))
-    review = student.place.lessons.side_trips.review
-    review.finish_search()
-    review.show()
-    review.play()
-    story = review.story.run
-    while story.playback.playing:
-        student.person.wait(0.25, frames=1)
-        if (text := student.place.sentence.text) in story.texts:
-            assert story.has_shown(story.texts.index(text))
-            told.add(text)
-    assert told == {*story.texts}
+    assert any(note in words(student.place) for note in (GOES_ON, WITHOUT_BAD_LUCK)) == is_wrong
 
 
 def test_the_correct_answer_has_its_own_paragraph(opened):

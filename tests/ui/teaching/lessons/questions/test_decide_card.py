@@ -10,7 +10,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 from raftviz.ui.teaching.decisions.cards import VerdictCard
@@ -64,17 +63,18 @@ def test_a_wrong_answer_is_a_side_trip_before_the_next_decision(window):
     review, run = window.lessons.side_trips.review, window.lessons.run
     review.finish_search()
     assert window.controller.picture_question is None
-    for is_away in (False, True, True):
-        buttons = shown(window, DecidedCard).findChildren(QAbstractButton)
-        (button,) = (button for button in buttons if isinstance(button, WrappingButton))
-        assert (window.controller.session is not run.session) == is_away
+    for _ in ("skip", "both endings", "continue"):
+        assert window.controller.session is not run.session
         assert shown(window, DecideCard) is None
-        button.click()
+        shown(window, ConsequenceView).main.click()
     assert window.controller.session is run.session
+    assert not shown(window, VerdictCard).reason.isHidden()
+    window.lessons.steps.read_on()
     assert shown(window, DecideCard).form.decision.right == YES
 
 
-def test_a_side_trip_waits_for_the_student_and_gives_the_reason_first(window):
+def test_in_a_test_the_side_trip_waits_and_the_reason_comes_first(window, monkeypatch):
+    monkeypatch.setattr(type(window.lessons.run.lesson), "is_test", True)
     decide(window, YES)
     review = window.lessons.side_trips.review
     review.finish_search()
@@ -103,6 +103,8 @@ def compare_endings(window, *answers):
     for answer in answers:
         window.lessons.side_trips.go_on()
         decide(window, answer)
+    if not window.lessons.side_trips.decided.is_revealed:
+        window.lessons.steps.answer(window.lessons.run.current.open_decision.right)
     review = window.lessons.side_trips.review
     review.finish_search()
     review.show(at_end=True)

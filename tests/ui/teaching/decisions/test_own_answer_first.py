@@ -1,0 +1,239 @@
+"""A wrong decision plays before Raft's answer, and only the first answer counts."""
+
+import pytest
+from PySide6.QtCore import QEvent, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from raftviz.core.explain.decision_text import verdict_text, verdict_title
+from raftviz.core.session.session import Session
+from raftviz.core.sim.decisions.decision import NO, NO_ENTRY, YES
+from raftviz.core.sim.fault_reasons import DECIDED
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.model.questions import DecisionQuestion
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.lessons.control.homework_step import first_value
+from raftviz.ui.teaching.lessons.questions.decide_card import DECIDE_AGAIN, WITHOUT_BAD_LUCK
+from tests.course import shipped_lessons
+from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
+from tests.tools.consequences.campaign import wrong_answers
+from tests.ui.answering import give_answer, open_form, pass_story
+from tests.ui.teaching.lessons.lesson_panel import panel
+
+pytestmark = pytest.mark.slow
+
+DECISIONS = [
+    pytest.param(found.name, number, at, id=f"{found.name}, step {number + 1}, block {at}")
+    for found in shipped_lessons()
+    for number, step in enumerate(found.lesson.steps)
+    for at, block in enumerate(step.blocks)
+    if isinstance(block, DecisionQuestion)
+]
+
+
+@pytest.fixture
+def person(shared_window):
+    return shared_window.open(Session.of_settings(Settings()))
+
+
+@pytest.fixture
+def lessons(person, tmp_path):
+    """A teacher's lesson, at a decision whose right answer is no."""
+    path = tmp_path / "own.md"
+    path.write_text(REPAIR_HEAD + REPAIR, encoding="utf-8")
+    assert person.window.lessons.open(str(path))
+    return person.window.lessons
+
+
+@pytest.fixture
+def deletion(lessons):
+    """The last decision of this lesson, which has more than two answers."""
+    for answer in (NO, YES):
+        lessons.steps.answer(answer)
+        while lessons.steps.read_on():
+            pass
+    return lessons.run.shown_decision
+
+
+def decide(person, answer):
+    give_answer(person.window, answer)
+    review = person.window.lessons.side_trips.review
+    review.finish_search()
+    return review
+
+
+def view(person):
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    return panel(person).findChild(ConsequenceView)
+
+
+def spoken(person):
+    QApplication.processEvents()
+    return " ".join(panel(person).spoken_texts())
+
+
+def check_wrong_answer(person, answer, path):
+    """Give an answer, skip to its outcome, and close the window while the story is on the stage."""
+    window, lessons = person.window, person.window.lessons
+    run, question = lessons.run, lessons.run.current.question
+    asked, shows_raft = run.current.position.count, []
+    lessons.progress.store = ProgressStore(path)
+
+    def note_picture():
+        is_lesson = person.session is run.session and person.session.count > asked
+        review = lessons.side_trips.review
+        shows_raft.append(is_lesson or bool(review and review.endings))
+
+    window.controller.state_changed.connect(note_picture)
+    try:
+        story = decide(person, answer).story
+        is_playing = story.run.playback.playing
+        person.wait(0.5, frames=2)
+        lessons.steps.read_on()
+    finally:
+        window.controller.state_changed.disconnect(note_picture)
+    assert {*shows_raft} == {False}
+    assert is_playing
+    assert view(person).story.sentences == [*filter(None, story.run.texts)]
+    assert verdict_title(question.decision, answer) in spoken(person)
+    assert str(verdict_text(question.decision)) not in spoken(person)
+    assert story.has_bad_luck == (story.has_premise or "bad luck:" in spoken(person).lower())
+    assert window.close()
+    stored = ProgressStore(path)
+    assert stored.answers(run.lesson.ids)[question.id] is False
+    assert first_value(stored, run.lesson, question) == answer
+
+
+def reach(lessons, block):
+    """Restart the step, and solve it up to a decision, which still counts."""
+    lessons.steps.reset()
+    run = lessons.run
+    solving = run.solving(run.current.step)
+    while run.current.block_index < block:
+        next(solving)
+    run.current.is_solved_by_lesson = False
+    lessons.active.update()
+    return run.current.open_decision
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shipped")
+@pytest.mark.parametrize(("lesson", "number", "block"), DECISIONS)
+def test_each_wrong_answer_plays_first_and_is_kept(person, tmp_path, lesson, number, block):
+    lessons = person.window.lessons
+    assert lessons.open(lesson)
+    lessons.steps.begin_at(number)
+    for answer in wrong_answers(reach(lessons, block)):
+        person.window.show()
+        reach(lessons, block)
+        check_wrong_answer(person, answer, tmp_path / f"{answer}.json")
+
+
+@pytest.mark.usefixtures("lessons")
+def test_a_wrong_answer_in_a_teachers_lesson_plays_first_and_is_kept(person, tmp_path):
+    check_wrong_answer(person, YES, tmp_path / "progress.json")
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("lessons")
+def test_each_sentence_waits_for_its_picture_and_stays(person):
+    review = decide(person, YES)
+    run = review.story.run
+    while run.playback.playing:
+        person.wait(0.25, frames=1)
+        shown = [text for at, text in enumerate(run.texts) if run.has_shown(at)]
+        assert view(person).story.sentences == shown
+    assert review.endings is None
+    review.show()
+    assert view(person).story.sentences == [*run.texts]
+
+
+@pytest.mark.long
+def test_a_careful_answer_is_not_red(person, lessons):
+    lessons.steps.answer(NO)
+    while lessons.steps.read_on():
+        pass
+    decide(person, NO).go_on()
+    assert "broken" not in {label.property("tone") for label in view(person).findChildren(QLabel)}
+
+
+@pytest.mark.long
+def test_nothing_names_rafts_answer_before_the_second_try(person, deletion):
+    review = decide(person, NO_ENTRY)
+    review.show(at_end=True)
+    records = person.session.branch.records(0, person.session.count)
+    reasons = [record.because[0].sentence for record in records if record.has(DECIDED)]
+    assert reasons
+    assert str(deletion.deed(deletion.right)) not in " ".join((*reasons, spoken(person)))
+    assert (review.endings, view(person).main.text()) == (None, DECIDE_AGAIN)
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("deletion")
+def test_the_tried_entry_is_marked_and_the_arrow_keys_pass_it(person, lessons):
+    decide(person, 1)
+    pass_story(lessons)
+    answers = person.window.stage.logs.answers
+    assert [entry.index for entry, mark in answers.marks.items() if mark == "wrong"] == [1]
+    answers.take_focus()
+    assert answers.pointed.index == 2
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("second", [1, 2], ids=["wrong", "right"])
+def test_after_the_second_try_come_both_endings_and_the_reason(person, lessons, deletion, second):
+    question = lessons.run.current.question
+    decide(person, NO_ENTRY)
+    pass_story(lessons)
+    review = decide(person, second)
+    for _ in range(1 if second == deletion.right else 2):
+        assert review.endings is None
+        view(person).main.click()
+    assert review.endings is not None
+    assert str(verdict_text(deletion)) in spoken(person)
+    assert first_value(lessons.progress.store, lessons.run.lesson, question) == NO_ENTRY
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("deletion")
+def test_homework_with_a_page_has_no_second_try(person, lessons, monkeypatch):
+    monkeypatch.setattr(lessons.steps, "follows_page", lambda: True)
+    assert decide(person, NO_ENTRY).has_begun
+    pass_story(lessons)
+    assert lessons.run.current.is_done
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("deletion")
+def test_a_lesson_resumes_at_the_second_try(person, lessons):
+    decide(person, NO_ENTRY)
+    name = str(lessons.source)
+    lessons.close()
+    lessons.resume(name)
+    assert not open_form(person.window).none_button.isEnabled()
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("deletion")
+@pytest.mark.parametrize("command", ["lesson-reset", "lesson-show"])
+def test_a_new_attempt_ends_the_story_and_keeps_the_mistake(person, lessons, command):
+    question = lessons.run.current.question
+    decide(person, NO_ENTRY)
+    person.window.context.actions[command].trigger()
+    assert (person.session, view(person)) == (lessons.run.session, None)
+    assert lessons.progress.answers(lessons.run)[question.id] is False
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shipped")
+def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(person, qtbot):
+    window = person.window
+    assert window.lessons.open("what-must-be-on-disk")
+    window.lessons.steps.begin_at(2)
+    decide(person, NO)
+    for _ in ("skip", "both endings", "continue"):
+        qtbot.waitUntil(lambda: window.focusWidget() is view(person).main)
+        QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
+    assert window.focusWidget() is panel(person).buttons.on
+    assert WITHOUT_BAD_LUCK in spoken(person)
