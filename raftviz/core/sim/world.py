@@ -301,6 +301,13 @@ class World(ClientSimulator):
         event = self.queue.pop()
         return None if event is None else self._execute_event(event)
 
+    def step_with(self, server: int, cluster: Cluster) -> None:
+        """Execute the next event, in which one server has the rules of another ``cluster``."""
+        usual = self._odd_clusters
+        self._odd_clusters = {**usual, server: cluster}
+        self.step()
+        self._odd_clusters = usual
+
     def run_until(self, time_us: int) -> None:
         """Execute all events up to ``time_us``, and move to this time."""
         while not self.run_events(time_us, _AT_ONCE):

@@ -14,6 +14,7 @@ from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.tools.consequences import result_text
+from raftviz.tools.consequences.caution import Caution
 from raftviz.tools.consequences.delay import GoalDelay, find_delay
 from raftviz.tools.consequences.double_sale import with_double_sale
 from raftviz.tools.consequences.future import Future, Scene, harms_of, play_scene
@@ -26,7 +27,7 @@ Kind = Literal["harm", "delay", "none"]
 _MOST_LONG_ACTIONS = 11
 """The most scenes after the decision, if no short way to a harm exists."""
 
-NO_HARM_FOUND = "raftviz found no harm in this run, but your server could not know this."
+NO_HARM_FOUND = "raftviz found no harm in this run, but you could not know this."
 
 NO_DELAY_FOUND = "Nothing breaks, and raftviz measured no delay in this run."
 
@@ -120,7 +121,9 @@ def find_plain_consequence(
         return found
     # Among the unsafe answers, only a deletion takes work back.
     can_delay = not is_unsafe or decision.name == DELETE
-    if can_delay and (delay := (yield from find_delay(decided, by_raft, decision))):
+    waiting = decided.fork()
+    waiting.caution = None if is_unsafe else Caution(decision, answer)
+    if can_delay and (delay := (yield from find_delay(waiting, by_raft, decision))):
         return teller.of_delay(delay, is_unsafe=is_unsafe)
     ending = NO_HARM_FOUND if is_unsafe else NO_DELAY_FOUND
     return teller.of_no_effect(decided, by_raft, ending, "This is what Raft does.")
@@ -202,10 +205,12 @@ class _Teller:
     ) -> Consequence:
         world, texts = self._start.fork().world, []
         for scene in yours.scenes:
-            before, is_last = world.moment, scene is yours.scenes[-1]
+            before, is_decisive = world.moment, kind == "harm" and scene is yours.scenes[-1]
             play_scene(world, scene)
             after = world.moment
-            texts.append(scene_text(self._decision, scene.act, before, after, is_last=is_last))
+            texts.append(
+                scene_text(self._decision, scene.act, before, after, is_decisive=is_decisive)
+            )
         return Consequence(
             kind,
             Continuation(yours.scenes, (*texts,), endings[0], self._past),

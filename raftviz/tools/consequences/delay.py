@@ -7,38 +7,51 @@ import attrs
 
 from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.sim.actions.moves import Whiteboard
+from raftviz.core.sim.clients.client import Operation
 from raftviz.core.sim.decisions.decision import COMMIT, SAVE, OpenDecision
 from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
+from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.text_rules import for_display
-from raftviz.tools.consequences.future import Future
+from raftviz.tools.consequences.future import Future, is_quiet
 
 _TIMEOUTS = 3
 """A goal counts as missed after this number of the longest election timeouts."""
 
+_MOST_MOVE_EVENTS = 100
+"""If a server rejects each repeated request, a move never rests. It ends after this number of events."""
+
 
 @attrs.frozen
 class ClusterGoal:
-    """Something that the cluster works towards. ``words`` say that it is reached, and ``missed`` the opposite."""
+    """Something that the cluster works towards. ``reached`` and ``missed`` are predicates of the subject ``who``."""
 
-    words: str
+    who: str
+    reached: str
     missed: str
     is_reached: Callable[[World], bool]
+    own_entry: Entry | None = None
+    """If the goal concerns only the deciding server, the entry that it must store or execute."""
+    passenger: str = ""
+    """If the goal is a ticket, who has booked it."""
 
 
 @attrs.frozen
 class GoalDelay:
-    """Two futures: ``rafts`` has reached a goal, and ``yours`` ends while it still waits for this goal."""
+    """Two futures: ``rafts`` has reached a goal, and ``yours`` reaches it later or still waits."""
 
     goal: ClusterGoal
     yours: Future
     rafts: Future
+    reached_us: int
+    """The time at which ``rafts`` has reached the goal."""
     waited_us: int = 0
     """If the clock must run until ``yours`` reaches the goal, for how long."""
     is_missed: bool = False
@@ -53,6 +66,7 @@ def find_delay(
     """Return the most important goal that a wrong answer delays, or None. Yield after each simulation.
 
     In both futures, the server has just followed an answer, and no time has passed.
+    If ``decided`` has a ``caution``, the server keeps deciding so.
     """
     measure = _delay_of_move if decided.world.network.is_whiteboard else _delay_with_clock
     for goal in _goals(by_raft.world, decided.world, decision):
@@ -74,55 +88,80 @@ def _delay_with_clock(
     # An answer delivers its message early. That other servers need their usual time is no delay.
     due_us = decision.flight.release(start_us).due_us
     early_us = 0 if decision.name == SAVE else due_us - start_us
-    yours.run(rafts.world.time_us + early_us, goal.is_reached)
-    if goal.is_reached(yours.world):
+    in_time = yours.fork()
+    in_time.run(rafts.world.time_us + early_us, goal.is_reached)
+    if goal.is_reached(in_time.world):
         return None
+    yours.run(in_time.world.time_us, is_quiet)
     return _waited(goal, yours, rafts, start_us)
 
 
 def _delay_of_move(
     goal: ClusterGoal, yours: Future, rafts: Future, decision: OpenDecision
 ) -> GoalDelay | None:
-    start_us, waiting = yours.world.time_us, yours.fork()
-    (your_messages, your_us), (raft_messages, raft_us) = (
-        _cost_in_move(goal, future) for future in (yours, rafts)
-    )
+    raft_messages, raft_us = _cost_in_move(goal, rafts)
     if not goal.is_reached(rafts.world):
         return None
+    your_messages, your_us = _cost_in_move(goal, yours)
     if not goal.is_reached(yours.world):
         return _waited(goal, yours, rafts, yours.world.time_us)
     extra = max(0, your_messages - raft_messages)
     if extra or (decision.name == SAVE and your_us > raft_us):
-        waiting.run(max(start_us, your_us - 1))
-        return GoalDelay(goal, waiting, rafts, messages=extra)
+        return GoalDelay(goal, yours, rafts, raft_us, messages=extra)
     return None
 
 
 def _cost_in_move(goal: ClusterGoal, future: Future) -> tuple[int, int]:
     """Finish the move. Return how many messages have arrived until the goal, and the time of the goal."""
     world, first = future.world, len(future.world.branch)
-    future.run(NEVER, lambda _: world.is_resting or goal.is_reached(world))
+
+    def is_over(world: World) -> bool:
+        is_endless = future.caution is not None and len(world.branch) > first + _MOST_MOVE_EVENTS
+        return world.is_resting or is_endless
+
+    future.run(NEVER, lambda _: is_over(world) or goal.is_reached(world))
     messages = sum(isinstance(record.event, Delivered) for record in world.branch.records(first))
     reached_us = world.time_us
-    future.settle()
+    future.run(NEVER, is_over)
+    if world.is_resting:
+        future.settle()
     return messages, reached_us
 
 
 def _waited(goal: ClusterGoal, yours: Future, rafts: Future, start_us: int) -> GoalDelay:
-    """Let the clock run after ``yours`` until the goal is reached or missed."""
-    later = yours.fork()
-    if later.world.network.is_whiteboard:
-        later.begin(Whiteboard(is_on=False))
-    timers = settings_of(later.world.settings, later.world.network)
-    later.run(start_us + _TIMEOUTS * timers.election_timeout_us[1], goal.is_reached)
-    waited_us = later.world.time_us - start_us
-    return GoalDelay(goal, yours, rafts, waited_us, is_missed=not goal.is_reached(later.world))
+    """Add a scene to ``yours``, in which the clock runs until the goal is reached or missed."""
+    world, caution = yours.world, yours.caution
+    clock = Whiteboard(is_on=False) if world.network.is_whiteboard else None
+    yours.begin(clock)
+    shortest_us, longest_us = settings_of(world.settings, world.network).election_timeout_us
+    # If only the careful server can reach the goal, a few heartbeats show that it never will.
+    is_blocked = caution is not None and (caution.holds_clients or goal.own_entry is not None)
+    span_us = shortest_us if is_blocked else _TIMEOUTS * longest_us
+    yours.run(world.time_us + span_us, goal.is_reached)
+    waited_us, reached_us = world.time_us - start_us, rafts.world.time_us
+    # Raft's run gets the same time. Otherwise it would seem to serve other clients more slowly.
+    later = rafts.fork()
+    later.begin(clock)
+    later.run(reached_us + waited_us if clock else world.time_us)
+    rafts = later if goal.is_reached(later.world) else rafts
+    return GoalDelay(
+        goal, yours, rafts, reached_us, waited_us, is_missed=not goal.is_reached(world)
+    )
+
+
+def still_waiting(yours: Moment, rafts: Moment) -> Iterator[Operation]:
+    """Yield the requests that have their responses only in the run with Raft's answer."""
+    for client in yours.state.clients.values():
+        served = rafts.state.clients[client.id]
+        last_answered = served.serial - 1 if served.operation else served.serial
+        if client.operation and client.serial <= last_answered:
+            yield client.operation
 
 
 def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[ClusterGoal]:
     me, message, sender = decision.server.id, decision.flight.message, decision.flight.source
     has_leader = partial(_has_leader, me, by_raft.hosts[me].server.current_term)
-    yield ClusterGoal("the cluster has a leader", "the cluster has no leader", has_leader)
+    yield ClusterGoal("the cluster", "has a leader", "has no leader", has_leader)
     for client in decided.clients.values():
         if client.operation is not None:
             command = client.operation.command.text
@@ -132,22 +171,32 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
             elif decision.read and decision.read.pending.command == client.operation.command:
                 what = "the result of its read"
             answered = partial(_is_answered, client.id, client.serial)
-            yield ClusterGoal(f"{who} gets {what}", f"{who} waits for {what}", answered)
+            yield ClusterGoal(
+                who, f"gets {what}", f"waits for {what}", answered, passenger=passenger
+            )
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
-        yield ClusterGoal(f"you store entry {last.index}", f"you lack entry {last.index}", stores)
-    if decision.name == COMMIT:
         yield ClusterGoal(
-            f"you execute entry {decision.right}",
-            f"you cannot execute entry {decision.right}",
-            lambda world: world.hosts[me].server.commit_index >= decision.right,
+            "you", f"store entry {last.index}", f"lack entry {last.index}", stores, last
+        )
+    if decision.name == COMMIT:
+        # The last missing entry would give Raft's answer away, so the goal is the first one.
+        server = decided.hosts[me].server
+        index = server.commit_index + 1
+        yield ClusterGoal(
+            "you",
+            f"execute entry {index}",
+            f"cannot execute entry {index}",
+            lambda world: world.hosts[me].server.commit_index >= index,
+            server.log[index],
         )
     if decision.name == SAVE:
         who, responded = name(sender), partial(_has_responded, me, sender)
-        yield ClusterGoal(f"{who} has your response", f"{who} waits for you", responded)
+        yield ClusterGoal(who, "has your response", "waits for you", responded)
 
 
 def _has_leader(me: int, term: int, world: World) -> bool:
+    term = max(term, world.hosts[me].server.current_term)
     return any(
         host.is_up and isinstance(host.server.role, Leader) and host.server.current_term >= term
         for host in world.hosts.values()

@@ -21,6 +21,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
+from raftviz.tools.consequences.caution import Caution
 
 HARMS = (ELECTION_SAFETY, STATE_MACHINE_SAFETY)
 """The properties whose violation needs no theory to be bad: two leaders, or different commands."""
@@ -51,6 +52,8 @@ class Scene:
     end_us: int
     ends_move: bool = False
     """Whether the scene lasts until the whiteboard rests. With another answer, this takes another time."""
+    caution: Caution | None = None
+    """The answer that the deciding server repeats during the scene."""
 
 
 class Future(SideRun):
@@ -59,6 +62,8 @@ class Future(SideRun):
     scenes: tuple[Scene, ...] = ()
     harms: tuple[Property, ...] = HARMS
     harm: Violation | None = None
+    caution: Caution | None = None
+    """The answer that the deciding server repeats in ``run``."""
 
     @classmethod
     def at(cls, checker: Checker, start: Cursor) -> "Future":
@@ -81,11 +86,15 @@ class Future(SideRun):
         """
         world, last = self.world, len(self.world.branch) + MOST_EVENTS
         while self.harm is None and not until(world) and len(world.branch) < last:
-            world.run_until(min(end_us, world.next_us()))
+            next_us = min(end_us, world.next_us())
+            if self.caution:
+                self.caution.run_events(world, next_us)
+            world.run_until(next_us)
             self.note_harm()
             if world.time_us >= end_us:
                 break
-        self.scenes = (*self.scenes[:-1], Scene(self.scenes[-1].act, world.time_us))
+        scene = Scene(self.scenes[-1].act, world.time_us, caution=self.caution)
+        self.scenes = (*self.scenes[:-1], scene)
 
     def settle(self) -> None:
         """Continue the scene until no message is on its way and no disk writes."""
@@ -93,7 +102,7 @@ class Future(SideRun):
         if world.network.is_whiteboard:
             world.finish_move()
             self.note_harm()
-            last = Scene(self.scenes[-1].act, world.time_us, ends_move=True)
+            last = Scene(self.scenes[-1].act, world.time_us, ends_move=True, caution=self.caution)
             self.scenes = (*self.scenes[:-1], last)
             return
         disk_us = settings_of(world.settings, world.network).disk_us
@@ -122,6 +131,8 @@ def play_scene(world: World, scene: Scene) -> None:
     """Perform the action of a scene, and simulate until its end."""
     if scene.act is not None:
         perform(world, scene.act)
+    if scene.caution:
+        scene.caution.run_events(world, scene.end_us)
     if scene.ends_move:
         world.finish_move()
     elif scene.end_us > world.time_us:

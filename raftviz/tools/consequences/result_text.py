@@ -2,6 +2,7 @@
 
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.harm_text import rival_words
+from raftviz.core.explain.moves.story_voice import StoryVoice
 from raftviz.core.explain.receipts import receipt_for, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
@@ -10,16 +11,20 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import name, names
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader, Server, role_name
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
+from raftviz.system.word_lists import listed
 from raftviz.tools.consequences.attempts import leads
-from raftviz.tools.consequences.delay import GoalDelay
+from raftviz.tools.consequences.delay import GoalDelay, still_waiting
 from raftviz.tools.consequences.future import HARMS
+
+RECOVERS = "After that, the cluster recovers anyway."
+
+WITHOUT_YOU = "The cluster has committed this entry anyway, so you fall behind."
 
 _AGREEMENT = "No server executes a conflicting entry."
 
@@ -28,6 +33,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     """Return the lines about a harm, and about the same actions with Raft's answer."""
     if harm.property not in HARMS:
         return _of_further_harm(harm, decision)
+    voice = StoryVoice(decision.server.id)
     unknown = str(harm.explanation), "This does not happen."
     later = yours.branch[harm.event].after
     earlier = yours.branch[harm.earlier].after if harm.earlier >= 0 else None
@@ -37,7 +43,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
         term, leaders = later.server.current_term, {earlier.id, later.id}
         has = "has" if all(leads(yours.hosts[leader]) for leader in leaders) else "has had"
         return (
-            f"Term {term} {has} two leaders: {names(leaders)}.",
+            f"Term {term} {has} two leaders: {voice.names(leaders)}.",
             f"Term {term} has at most one leader.",
         )
     first, second = (
@@ -49,8 +55,8 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     if _is_confirmed(old, yours.moment) and _is_gone(old, later.server, yours):
         return _of_loss(old, is_kept=_is_confirmed(old, rafts.moment))
     both = (
-        f"{name(earlier.id)} executed {rival_words(old, new)}, "
-        f"but {name(later.id)} later executed {rival_words(new, old)}"
+        f"{voice.name(earlier.id)} executed {rival_words(old, new)}, "
+        f"but {voice.name(later.id)} later executed {rival_words(new, old)}"
     )
     return f"As entry {harm.index}, {both}.", _AGREEMENT
 
@@ -128,19 +134,43 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
 
 def of_delay(delay: GoalDelay, start: World) -> tuple[str, str]:
     """Return the lines about a delay. They name no time of the whiteboard, where times only order events."""
+    soon_us = delay.reached_us - start.time_us
+    when = "without this delay"
+    if soon_us and not start.network.is_whiteboard:
+        when = f"after another {_duration(soon_us)}"
+    yours = _of_missed_goal(delay) if delay.is_missed else _of_recovery(delay, start)
+    return yours, f"{capitalized(delay.goal.who)} {delay.goal.reached} {when}."
+
+
+def _of_missed_goal(delay: GoalDelay) -> str:
+    goal, world = delay.goal, delay.yours.world
+    waiting = still_waiting(world.moment, delay.rafts.world.moment)
+    booked = (for_display(passenger_of(operation.command.text)) for operation in waiting)
+    line = f"{capitalized(goal.who)} still {goal.missed}."
+    if passengers := [*dict.fromkeys(filter(None, booked))]:
+        wait = (
+            "wait for their tickets"
+            if passengers[1:]
+            else f"waits for {ticket_words(passengers[0])}"
+        )
+        unserved = f"{listed(passengers)} still {wait}."
+        return unserved if goal.passenger else f"{line} {unserved}"
+    entry, committed = goal.own_entry, world.branch.committed(len(world.branch))
+    if entry is not None and committed.event_of(entry.index, entry.term) is not None:
+        return f"{line} {WITHOUT_YOU}"
+    return line
+
+
+def _of_recovery(delay: GoalDelay, start: World) -> str:
     if delay.waited_us:
         # The times count from the decision. With the clock, a client has already waited before it.
         further = "" if start.network.is_whiteboard else "another "
-        cost = f"for {'more than ' if delay.is_missed else further}{_duration(delay.waited_us)}"
+        cost = f"for {further}{_duration(delay.waited_us)}"
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:
         cost = "during a needless disk write"
-    soon_us = delay.rafts.world.time_us - start.time_us
-    when = "without this delay"
-    if soon_us and not start.network.is_whiteboard:
-        when = f"after another {_duration(soon_us)}"
-    return f"{capitalized(delay.goal.missed)} {cost}.", f"{capitalized(delay.goal.words)} {when}."
+    return f"{capitalized(delay.goal.who)} {delay.goal.missed} {cost}. {RECOVERS}"
 
 
 def _duration(duration_us: int) -> str:

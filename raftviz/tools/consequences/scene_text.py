@@ -1,8 +1,9 @@
 """Tell a scene of a continuation in the words of the stories on the page *Rules*."""
 
-from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.explain.moves.story_text import clock_words, move_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name
 
@@ -14,13 +15,32 @@ OPENINGS: dict[type, str] = {
 
 
 def scene_text(
-    decision: OpenDecision, act: acts.Action | None, before: Moment, after: Moment, *, is_last: bool
+    decision: OpenDecision,
+    act: acts.Action | None,
+    before: Moment,
+    after: Moment,
+    *,
+    is_decisive: bool,
 ) -> str:
-    """Return the action of a scene and its effects. Only the last scene says what followers commit."""
+    """Return the action of a scene and its effects. If it ``is_decisive``, say what followers commit."""
     opening = OPENINGS.get(type(act), "")
+    events = (record.event for record in after.branch.records(before.count, after.count))
+    answers = sum(
+        isinstance(event, Acted) and isinstance(event.act, acts.Decide) for event in events
+    )
     match act:
         case acts.Decide():
-            opening = f"you {decision.deed(act.answer)}"
+            again = ", and keep deciding the same way" if answers > 1 else ""
+            opening = f"you {decision.deed(act.answer)}{again}"
         case acts.EnableVariant(server=int(server)):
             opening = f"{name(server)} follows the same rule"
-    return move_text(before, after, is_decisive=is_last, opening=opening)
+        case acts.Whiteboard(is_on=True):
+            opening = f"bad luck: {opening}"
+        case acts.Whiteboard() | None:
+            opening = clock_words(before, after)
+            if answers:
+                times = f"{answers} more times" if answers > 1 else "again"
+                opening += f", and you decide the same way {times}"
+    return move_text(
+        before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id
+    )

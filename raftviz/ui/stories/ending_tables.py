@@ -7,7 +7,9 @@ from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import tickets_for_one_seat
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
+from raftviz.system.word_lists import listed
 from raftviz.tools.consequences.consequence import Kind
+from raftviz.tools.consequences.delay import still_waiting
 from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.notes import RowNote
 from raftviz.ui.stage.model.cards.state_machines import machine_view
@@ -27,6 +29,8 @@ def ending_tables(
     if kind == "harm":
         return titles, harm_tables(yours, rafts)
     tables = _with_same_values(still_table(yours), still_table(rafts), rafts)
+    if kind == "delay":
+        tables[0] = _with_notes(tables[0], _waiting_notes(yours, rafts))
     if _content(tables[0]) != _content(tables[1]):
         return titles, tables
     for run in runs:
@@ -107,10 +111,26 @@ def _content(table: LogsTable) -> object:
     )
 
 
+def _waiting_notes(yours: HistoryCursor, rafts: HistoryCursor) -> dict[int, RowNote]:
+    """Return a note for each server at which clients wait only because of the answer."""
+    waiting: dict[int, list[str]] = {}
+    for operation in still_waiting(yours.moment, rafts.moment):
+        client = yours.moment.naming.name(operation.command.client)
+        waiting.setdefault(operation.asked, []).append(client)
+    return {
+        server: RowNote((f"{listed(clients)} still {'wait' if clients[1:] else 'waits'}",))
+        for server, clients in waiting.items()
+    }
+
+
+def _with_notes(table: LogsTable, notes: dict[int, RowNote]) -> LogsTable:
+    rows = (replace(row, note=notes.get(row.server, row.note)) for row in table.rows)
+    return attrs.evolve(table, rows=tuple(rows))
+
+
 def _disk_table(run: HistoryCursor) -> LogsTable:
     """Return the rows, with a note that tells where the response of the deciding server is."""
     table, me = still_table(run), run.moment.staging.own_server
     waits = any(write.messages for write in run.moment.state.hosts[me].disk.writes)
     note = RowNote(("your response", "waits for the disk" if waits else "is sent"))
-    rows = (replace(row, note=note) if row.server == me else row for row in table.rows)
-    return attrs.evolve(table, rows=tuple(rows))
+    return _with_notes(table, {me: note})

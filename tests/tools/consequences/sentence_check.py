@@ -120,7 +120,7 @@ def names(words, entries):
     known = set()
     for entry in entries:
         what = command_words(entry.text) if entry.command else "the no-op"
-        passenger = what.removeprefix("book ")
+        passenger = what.removesuffix("'s booking")
         known |= {what, f"“{what}”", f"{what} of term {entry.term}"}
         known |= {passenger, f"{passenger}'s booking"}
         if entry.configuration:
@@ -145,46 +145,46 @@ def has_committed(run, server, words, index):
 # Actions
 
 
-@says("<server> crashes")
+@says("<server> crash(?:es)?")
 def crashes(run, server):
     return run.records[0].before.status is not CRASHED is run.world.hosts[server].status
 
 
-@says("<server> forgets its term")
+@says("<server> forgets? (?:its|your) term")
 def forgets_term(run, server):
     old, new = run.changes(server)[0]
     return new.current_term < old.current_term
 
 
-@says("<server> forgets its vote for <server>")
+@says("<server> forgets? (?:its|your) vote for <server>")
 def forgets_vote(run, server, candidate):
     old, new = run.changes(server)[0]
     is_kept = (new.current_term, new.voted_for) == (old.current_term, candidate)
     return old.voted_for == candidate and not is_kept
 
 
-@says("<server> restarts")
+@says("<server> restarts?")
 def restarts(run, server):
     return run.records[0].part == server and run.records[0].before.status is CRASHED
 
 
-@says("<server> times out")
+@says("<server> times? out")
 def times_out(run, server):
     act = run.records[0].event.act
     return run.records[0].part == server and isinstance(act, acts.Timeout | acts.Elect)
 
 
-@says("<server> starts no election")
+@says("<server> starts? no election")
 def starts_no_election(run, server):
     old, new = run.changes(server)[0]
     return old.current_term == new.current_term
 
 
 @says("A client sends <words> to <server>")
-@says("<words> books at <server>")
+@says("<words> books (?:at|with) <server>")
 def client_sends(run, words, server):
     act = run.records[0].event.act
-    return command_words(act.command) in (words, f"book {words}") and act.target == server
+    return command_words(act.command) in (words, f"{words}'s booking") and act.target == server
 
 
 @says("<server> follows the same rule")
@@ -197,7 +197,7 @@ def is_healed(run):
     return not (run.world.network.groups or run.world.network.cuts)
 
 
-@says("We separate <servers> from all other servers")
+@says("The network separates <servers> from all other servers")
 def is_cut_off(run, group):
     others = run.servers.keys() - group
     return all(run.world.network.is_cut(inside, other) for inside in group for other in others)
@@ -208,20 +208,45 @@ def has_clock(run):
     return not run.world.network.is_whiteboard
 
 
+@says("The clock runs for .*, and you decide the same way <words>")
+def decides_again(run, times):
+    answers = [record.event for record in run.records if isinstance(record.event, Acted)]
+    count = sum(isinstance(event.act, acts.Decide) and not event.note for event in answers)
+    return times == ("again" if count == 1 else f"{count} more times")
+
+
+@says("<servers> starts? (?:an election|elections)")
+def start_elections(run, servers):
+    return all(
+        any(
+            new.voted_for == at and new.current_term > old.current_term
+            for old, new in run.changes(at)
+        )
+        for at in servers
+    )
+
+
+@says("No candidate wins")
+def has_no_winner(run):
+    changes = (change for server in run.servers for change in run.changes(server))
+    return not any(type(old.role) is not Leader is type(new.role) for old, new in changes)
+
+
 @says("From here on, only the named messages arrive")
 def is_on_whiteboard(run):
     return run.world.network.is_whiteboard
 
 
-@says("<server> sends .* to <servers>")
-@says("<server> asks <servers>(?: again)?")
+@says("<server> sends? .* to <servers>")
+@says("<server> asks? <servers>(?: again)?")
+@says("<server>'s delayed .* reaches <servers>")
 @says("The delayed .* from <server> reaches <servers>")
 def reaches(run, sender, receivers):
     arrived = (record.event.flight for record in run.records if isinstance(record.event, Delivered))
     return receivers <= {flight.target for flight in arrived if flight.source == sender}
 
 
-@says(".* from <server> to <servers> is lost")
+@says(".* from <server> is lost on its way to <servers>")
 def are_lost(run, sender, receivers):
     events = (record.event for record in run.records if isinstance(record.event, Acted))
     lost = (
@@ -233,7 +258,7 @@ def are_lost(run, sender, receivers):
 # Elections
 
 
-@says("<server> wins term <number> with <servers>")
+@says("<server> wins? term <number> with <servers>")
 def wins(run, server, term, voters):
     has_begun = any(leads(new, term) and not leads(old, term) for old, new in run.changes(server))
     return has_begun and voters <= run.voters(server, term)
@@ -252,7 +277,7 @@ def refuse(run, servers):
     return servers <= {flight.source for flight in (*votes, *copies)} | waiting
 
 
-@says("<server> steps down")
+@says("<server> steps? down")
 def steps_down(run, server):
     roles = [(type(old.role), type(new.role)) for old, new in run.changes(server)]
     return any(old is Leader is not new for old, new in roles)
@@ -261,17 +286,17 @@ def steps_down(run, server):
 # Logs
 
 
-@says("<servers> deletes? <words> despite (?:(?:his|her|the) ticket|their tickets)")
+@says("<servers> (?:deletes?|lose) <words> despite (?:(?:his|her|the) ticket|their tickets)")
 def delete_sold(run, servers, words):
     return delete(run, servers, words) and all(map(run.confirmers, re.split(", | and ", words)))
 
 
-@says("<servers> (?:deletes?|loses) (?!.* despite )<words>")
+@says("<servers> (?:deletes?|loses?) (?!.* despite )<words>")
 def delete(run, servers, words):
     return all(names(words, run.deleted(server)) for server in servers)
 
 
-@says("<server> copies <words> to <servers>")
+@says("<server> cop(?:y|ies) <words> to <servers>")
 def copies(run, leader, words, followers):
     def new_entries(server):
         return [e for old, new in run.changes(server) for e in entries_of(new) if e not in old.log]
@@ -279,7 +304,7 @@ def copies(run, leader, words, followers):
     return reaches(run, leader, followers) and all(names(words, new_entries(f)) for f in followers)
 
 
-@says("<server> commits")
+@says("<server> commits?")
 def commits_something(run, server):
     return bool(run.committed(server))
 
@@ -289,23 +314,23 @@ def commit(run, servers, words):
     return all(names(words, run.committed(server)) for server in servers)
 
 
-@says("<server> decides that the cluster consists of <servers>")
+@says("<server> decides? that the cluster consists of <servers>")
 def sets_members(run, server, voters):
     return {*run.servers[server].log.configuration.voters} == voters
 
 
-@says("<server> (?:takes|installs) a snapshot")
+@says("<server> (?:takes?|installs?) a snapshot")
 def has_snapshot(run, server):
     return any(old.log.snapshot_index < new.log.snapshot_index for old, new in run.changes(server))
 
 
-@says("<server> answers “ok”")
+@says("<server> answers? “ok”")
 def responds(run, server):
     arrived = (record.event.flight for record in run.records if isinstance(record.event, Delivered))
     return any(f.source == server and isinstance(f.message, ClientResponse) for f in arrived)
 
 
-@says("<server> gives <words> (?:(?:his|her|the) ticket|their tickets)")
+@says("<server> gives? <words> (?:(?:his|her|the) ticket|their tickets)")
 def gives_tickets(run, server, passengers):
     return all(server in run.confirmers(one) for one in re.split(", | and ", passengers))
 
@@ -428,11 +453,14 @@ def fits_snapshot(run):
     return not {*run.servers[run.me].log} & {*run.decision.server.log}
 
 
-COST = " (?:for .*|until the network delivers .*|during a needless disk write)"
+COST = (
+    " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|during a needless disk write)"
+)
 IN_TIME = " (?:after .*|without this delay)"
 
 
 @says(f"The cluster has a leader{IN_TIME}")
+@says(f"The cluster has no leader{COST}")
 def has_leader(run):
     term, is_cut = run.servers[run.me].current_term, run.world.network.is_cut
     hosts = (host for host in run.world.hosts.values() if not is_cut(host.id, run.me))
@@ -442,67 +470,84 @@ def has_leader(run):
     )
 
 
-@says(f"The cluster has no leader{COST}")
+@says("The cluster still has no leader")
 def has_no_leader(run):
     return not has_leader(run)
 
 
-@says(f"The client waits for its response for <words>{COST}")
-@says(f"<words> waits for (?:his|her|the) ticket{COST}")
+@says("The client still waits for its response for <words>")
+@says("<words> still waits for (?:his|her|the) ticket")
 def client_waits(run, words):
     operations = (client.operation for client in run.world.clients.values() if client.operation)
-    return any(command_words(it.command.text) in (words, f"book {words}") for it in operations)
+    return any(command_words(it.command.text) in (words, f"{words}'s booking") for it in operations)
 
 
 @says(f"The client gets its response for <words>{IN_TIME}")
 @says(f"<words> gets (?:his|her|the) ticket{IN_TIME}")
+@says(f"The client waits for its response for <words>{COST}")
+@says(f"<words> waits for (?:his|her|the) ticket{COST}")
 def client_is_answered(run, words):
     return bool(run.confirmers(words))
 
 
 @says(f"The client gets the result of its read{IN_TIME}")
+@says(f"The client waits for the result of its read{COST}")
 def read_is_answered(run):
     return bool(read_results(run))
 
 
-@says(f"The client waits for the result of its read{COST}")
+@says("The client still waits for the result of its read")
 def read_waits(run):
     return not read_results(run)
 
 
 @says(f"You store entry <number>{IN_TIME}")
+@says(f"You lack entry <number>{COST}")
 def you_store(run, index):
     me, sent = run.servers[run.me], run.decision.flight.message.entries[-1]
     return index <= me.log.snapshot_index or sent in entries_of(me, index, index)
 
 
-@says(f"You lack entry <number>{COST}")
+@says("You still lack entry <number>")
 def you_lack(run, index):
     return not you_store(run, index)
 
 
 @says(f"You execute entry <number>{IN_TIME}")
+@says(f"You cannot execute entry <number>{COST}")
 def you_have_executed(run, index):
     return run.servers[run.me].last_applied >= index
 
 
-@says(f"You cannot execute entry <number>{COST}")
+@says("You still cannot execute entry <number>")
 def you_have_not_executed(run, index):
     return not you_have_executed(run, index)
 
 
 @says(f"<server> has your response{IN_TIME}")
+@says(f"<server> waits for you{COST}")
 def has_your_response(run, server):
     changed = (record for record in run.records if record.part == server and record.ended)
     arrived = (record.event for record in changed if isinstance(record.event, Delivered))
     return any(event.flight.source == run.me for event in arrived)
 
 
-@says(f"<server> waits for you{COST}")
+@says("<server> still waits for you")
 def waits_for_you(run, server):
     writes = run.world.hosts[run.me].disk.writes
     moving = [flight.target for flight in run.world.flights.values() if flight.source == run.me]
     return server in (*moving, *(to for write in writes for to, _ in write.messages))
+
+
+@says("<words> still wait for their tickets")
+def clients_wait(run, passengers):
+    return all(client_waits(run, passenger) for passenger in re.split(", | and ", passengers))
+
+
+@says("The cluster has committed this entry anyway, so you fall behind")
+def is_behind(run):
+    committed = (entry for server in run.servers for entry in run.committed(server, ever=True))
+    return any(entry.index > run.servers[run.me].commit_index for entry in committed)
 
 
 def have_confirmed(run, holders, index, leader):
@@ -552,6 +597,7 @@ def changes_only_the_term(run):
 
 @says("So no server without this entry can win an election|Raft still waits, because .*")
 @says("This is what Raft does|This protects the entry only while the members stay the same")
+@says("After that, the cluster recovers anyway")
 def names_nothing(run):
     return True
 
@@ -560,23 +606,28 @@ def statements_of(text):
     """Split a text into its sentences, and a sentence with several predicates into one for each."""
     for sentence in filter(None, re.split(r"\.(?: |$)", text)):
         first, *predicates = re.split(rf", (?:and )?(?=(?:{VERBS})s?\b)", sentence)
+        first = re.sub(r"^Bad luck: (.)", lambda found: found[1].upper(), first)
         yield first
         if predicates:
-            subject = re.match(FIELDS["servers"][0], first)[0]
+            subject = re.match(r"(?:You|S\d)(?:(?:, | and )S\d)*", first)[0]
             yield from (f"{subject} {predicate}" for predicate in predicates)
 
 
-VERBS = "answer|ask|commit|copie|decide|delete|forget|give|install|lose|refuse|send|start|step|take|vote|win"
+VERBS = "answer|ask|commit|copie|copy|decide|delete|forget|give|install|lose|refuse|send|start|step|take|vote|win"
 
 FIXED = {*statements_of(f"{consequence.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
 """The sentences that are the same for every run."""
 
 
 def is_true(sentence, run):
+    me = f"S{run.me}"
+    if me in sentence:
+        return False  # The student's server is always “you”.
+    named = re.sub(r"\b[Yy]ou(?:rself)?\b", me, sentence).replace("Your delayed", f"{me}'s delayed")
     results = [
         check(run, *(read(field) for read, field in zip(readers, found.groups(), strict=True)))
         for pattern, readers, check in CHECKS
-        if (found := pattern.fullmatch(sentence))
+        if (found := pattern.fullmatch(sentence) or pattern.fullmatch(named))
     ]
     return all(results) if results else sentence in FIXED
 
@@ -588,7 +639,11 @@ def judged_sentences(checker, start, decision, found):
     def judged(text, world, first):
         run = Evidence(world, first, decision)
         for sentence in statements_of(text):
-            yield sentence, sentence == deed or is_true(sentence, run)
+            yield (
+                sentence,
+                sentence.removesuffix(", and keep deciding the same way") == deed
+                or is_true(sentence, run),
+            )
 
     for continuation in (found.yours, found.rafts):
         world = Future.at(checker, continuation.origin(start)).world

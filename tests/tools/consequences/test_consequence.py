@@ -7,6 +7,7 @@ import pytest
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, NO_HARM_FOUND, find_consequence
+from raftviz.tools.consequences.result_text import RECOVERS
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.tools.consequences.decisions import HEAD, consequence
 
@@ -52,7 +53,7 @@ def test_a_refused_vote_that_was_needed_delays_the_leader_by_a_timeout() -> None
     session, found = consequence("partition S1 S2\ntimeout S1\nrun 5ms", NO)
     assert found.kind == "delay"
     assert re.fullmatch(
-        r"The cluster has no leader for another [2-9]\.\d seconds\.", found.yours.ending
+        rf"The cluster has no leader for another [2-9]\.\d seconds\. {RECOVERS}", found.yours.ending
     )
     assert found.yours.open(session.checker, session.cursor, "yours")[-1].count > session.count
 

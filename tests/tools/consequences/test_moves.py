@@ -10,6 +10,7 @@ from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.core.sim.whiteboard import is_at_rest
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.tools.consequences.result_text import RECOVERS
 from tests.tools.consequences.campaign import session_after
 from tests.tools.consequences.decisions import decisions_in
 
@@ -65,17 +66,70 @@ def test_both_endings_rest():
 
 def test_a_delay_within_a_move_is_counted_in_messages():
     *_, found = decided("elect S1 with S2 S3 S4", 2, "vote", NO)
-    assert found.yours.ending.endswith("no leader until the network delivers 1 more message.")
+    assert found.yours.ending.endswith(
+        f"no leader until the network delivers 1 more message. {RECOVERS}"
+    )
 
 
 def test_the_clock_measures_the_delay_after_a_move_that_has_failed():
     *_, found = decided("elect S1 with S2 S3", 2, "vote", NO)
-    assert re.fullmatch(r"The cluster has no leader for \d+ ms\.", found.yours.ending)
+    assert re.fullmatch(rf"The cluster has no leader for \d+ ms\. {RECOVERS}", found.yours.ending)
 
 
 @pytest.mark.parametrize("voters", ["S2 S3", "S2 S3 S4"])
-def test_a_run_with_a_too_careful_answer_ends_on_its_cost(voters):
+def test_a_cluster_that_recovers_from_a_too_careful_answer_plays_until_it_has(voters):
     session, start, found = decided(f"elect S1 with {voters}", 2, "vote", NO)
-    ends = (side.open(session.checker, start, "end")[-1] for side in (found.yours, found.rafts))
-    leaders = [leader_of(session.history.state_at(end.branch, end.count).hosts) for end in ends]
-    assert [leader is not None for leader in leaders] == [False, True]
+    assert leader_of(last_state(session, start, found).hosts) is not None
+
+
+def last_state(session, start, found):
+    end = found.yours.open(session.checker, start, "end")[-1]
+    return session.history.state_at(end.branch, end.count)
+
+
+def test_a_voter_that_keeps_refusing_blocks_the_only_possible_winner():
+    moves = "elect S1 with S2 S3; request x=A to S1; copy S1 -> S3; crash S1; crash S5"
+    *_, found = decided(f"{moves}; elect S3 with S2 S4", 2, "vote", NO)
+    assert found.yours.ending == "The cluster still has no leader."
+
+
+@pytest.mark.parametrize("before", ["", "crash S4; crash S5; "])
+def test_a_client_still_waits_for_a_leader_that_keeps_committing_nothing(before):
+    session, start, found = decided(before + COMMITTED, 1, "commit", 0)
+    state = last_state(session, start, found)
+    assert (state.network.is_whiteboard, state.hosts[1].server.commit_index) == (False, 0)
+    assert found.yours.ending == "The client still waits for its response for x=A."
+
+
+def test_the_ending_does_not_say_how_far_raft_commits():
+    moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S4"
+    *_, found = decided(moves, 4, "commit", 0)
+    assert found.yours.ending.startswith("You still cannot execute entry 1.")
+
+
+def test_a_copy_is_told_before_the_deletion_and_the_commit_that_it_causes():
+    *_, found = decided(*UNSAFE["outdated log"])
+    assert re.search(r"copies .* to you.* delete.* commits", found.yours.texts[-1])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("case", UNSAFE)
+def test_the_server_of_the_student_is_never_called_by_its_name(case):
+    *_, found = decided(*UNSAFE[case])
+    assert f"S{UNSAFE[case][1]}" not in " ".join((*found.yours.texts, found.yours.ending))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("case", UNSAFE)
+def test_exactly_the_crashes_timeouts_and_losses_are_bad_luck(case):
+    *_, found = decided(*UNSAFE[case])
+    faults = [isinstance(it.act, acts.Crash | acts.Elect | acts.Drop) for it in found.yours.scenes]
+    assert [text.startswith("Bad luck") for text in found.yours.texts] == faults
+
+
+def test_the_clock_runs_after_raft_s_answer_too_so_that_other_clients_are_served():
+    session, start, found = decided(
+        f"{COMMITTED}; request x=B to S1; copy S1 -> S2", 2, "commit", 0
+    )
+    end = found.rafts.open(session.checker, start, "end")[-1]
+    assert session.history.state_at(end.branch, end.count).hosts[1].server.commit_index == 2

@@ -29,9 +29,9 @@ def test_each_move_is_told_in_plain_words() -> None:
         "S2 wins term 2 with S3.",
         "Bob books at S2.",
         "S2 copies Bob to S3, commits, and gives Bob his ticket.",
-        "S1 sends Ann to S3, and steps down. S3 refuses.",
+        "S1 sends Ann to S3. S3 refuses. S1 steps down.",
         "S1 wins term 3 with S2. S2 steps down.",
-        "S2 deletes Bob despite his ticket. S1 copies Ann to S2.",
+        "S1 copies Ann to S2. S2 deletes Bob despite his ticket.",
     ]
 
 
