@@ -1,5 +1,7 @@
 """Tests of the directive ``{sliders}`` without a window."""
 
+from itertools import product
+
 import pytest
 
 from raftviz.system.generators import result_of
@@ -18,7 +20,7 @@ from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION
+from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION, meets_goal
 from raftviz.tools.experiments import studies
 from tests.teaching.lessons.slider_lessons import GOAL, LINE, STUDY, lesson_text, plan_text
 
@@ -119,3 +121,34 @@ def test_points_in_shipped_lessons_depend_on_no_ready_study(monkeypatch):
     for summary in shipped_summaries():
         if "{sliders}" in (text := summary.path.read_text(encoding="utf-8")):
             assert any(step.study for step in read_lesson(text, summary.name).steps)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+class TestTradeOffs:
+    def solutions(self, name, step):
+        """Return the sliders of a step, and all positions that meet its goal."""
+        summary = next(summary for summary in shipped_summaries() if summary.name == name)
+        lesson = read_lesson(summary.path.read_text(encoding="utf-8"), name)
+        study = lesson.steps[lesson.ids.step_index(step)].study
+        grid = product(*(range(len(slider.values)) for slider in study.sliders))
+        return study.sliders, [positions for positions in grid if meets_goal(study, positions)]
+
+    @pytest.mark.parametrize(
+        ("name", "step"),
+        [
+            ("election-timeouts", "repair-the-cluster"),
+            ("election-timeouts", "shorter-election-timeouts"),
+            ("batching-and-pipelining", "many-clients"),
+        ],
+    )
+    def test_only_a_stretch_between_the_ends_solves_the_task(self, name, step):
+        sliders, solutions = self.solutions(name, step)
+        found = {positions[0] for positions in solutions}
+        assert 0 < min(found) < max(found) < len(sliders[0].values) - 1
+        assert found == {*range(min(found), max(found) + 1)}
+
+    def test_the_rush_needs_both_pipelining_and_batching(self):
+        sliders, solutions = self.solutions("batching-and-pipelining", "many-clients")
+        for slider, positions in zip(sliders, zip(*solutions, strict=True), strict=True):
+            assert slider.numbers[min(positions)] > 1
