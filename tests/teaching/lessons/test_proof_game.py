@@ -6,6 +6,7 @@ from raftviz.core.explain.point import resting_point
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.actions.types import Elect
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.theme.theme import LIGHT
 from tests.course import shipped_lessons
 from tests.teaching.lessons.running.wanderer import make_move, outlook_of
 
@@ -40,6 +41,17 @@ def test_the_ring_shows_the_chosen_majority_and_a_shared_server(voters):
     argument = resting_point(run.session).subject.argument
     assert [group.servers for group in argument.groups] == [{1, 2, 3}, {5, *voters}]
     assert argument.witness in {1, 2, 3} & {*voters}
+
+
+def test_of_all_servers_that_refuse_the_ring_marks_the_labeled_voter():
+    run = game(COMMITTED)
+    play(run, "reach S5 -> S1 S2 S3 S4")
+    assert resting_point(run.session).subject.argument.witness == 3
+
+
+def test_no_two_terms_of_the_proof_share_a_color():
+    hosts = game(NEWER_ENTRY).session.moment.state.hosts.values()
+    assert max(host.server.current_term for host in hosts) <= len(LIGHT.terms)
 
 
 @pytest.mark.parametrize("candidates", [(5,), (4, 5), (4, 4, 5)])

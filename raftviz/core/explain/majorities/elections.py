@@ -14,7 +14,7 @@ from raftviz.core.explain.majorities.argument import (
     newer_log_clause,
     premises_of,
 )
-from raftviz.core.explain.moves.election import election_at
+from raftviz.core.explain.moves.election import election_at, granting_voters
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -37,7 +37,7 @@ def holders_group(moment: Moment, entry: Entry) -> ServerGroup:
         if shown_log(host).term_at(entry.index) == entry.term
         or (is_committed and entry.index < shown_log(host).snapshot_index)
     )
-    return ServerGroup(servers, f"have {entries_words((entry,))}", entry.term)
+    return ServerGroup(servers, f"have {entries_words((entry,))}", entry.term, entry.index)
 
 
 def refusal_argument(moment: Moment, milestone: Milestone | None) -> Argument | None:
@@ -66,8 +66,9 @@ def defeat_argument(
 ) -> Argument | None:
     """Return why each majority has a server that must refuse a candidate, or None if this is not so.
 
-    The witness is the first fitting server of those that were ``refusing``. Without them, imagine an election
-    in a new term. The majority consists of the servers that have answered, as far as possible.
+    The witness is the first fitting server of those that were ``refusing``, if possible one that the author has
+    labeled. Without them, imagine an election in a new term.
+    The majority consists of the servers that have answered, as far as possible.
     """
     if not (may_argue(moment) and guarantees_hold(moment)):
         return None
@@ -96,6 +97,7 @@ def defeat_argument(
             break
     else:
         return None
+    witnesses = [voter for voter in witnesses if moment.staging.label_of(voter)] or witnesses
     voter = min((hosts[s].server for s in witnesses), key=lambda voter: voter.voted_for == voter.id)
     reason = newer_log_clause(voter.log, own.log, name(candidate))
     if against is not newer and voter.id in by_vote:
@@ -171,11 +173,8 @@ def shown_majorities(moment: Moment) -> Argument | None:
     leaders = sorted((s.current_term, s.id) for s in servers if isinstance(s.role, Leader))
     for term, leader in leaders:
         if not entry or entry.term < term:
-            answers = election_at(moment, leader, term).answers
-            voters = {voter for voter, answer in answers.items() if answer.is_granted}
-            found.append(
-                ServerGroup(frozenset({leader, *voters}), f"voted for {name(leader)}", term)
-            )
+            voters = granting_voters(moment, leader, term)
+            found.append(ServerGroup(voters, f"voted for {name(leader)}", term))
     groups = [group for group in found if len(group.servers) > 1]
     if not groups:
         return None
