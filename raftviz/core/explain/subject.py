@@ -115,11 +115,12 @@ def harm_subject(moment: Moment, harm: Violation) -> SentenceSubject:
 def argument_subject(
     argument: Argument | None, moment: Moment, number: int = -2
 ) -> SentenceSubject:
-    """Return the server in both groups of an argument, with the last entry of its log if this decides."""
+    """Return the server in both groups of an argument, with the entry that puts it into the first group."""
     if argument is None or not argument.witness:
         return SentenceSubject(number, argument=argument)
     log = moment.state.hosts[argument.witness].server.log
-    entries = log.slice(log.last_index, log.last_index) if argument.groups[0].term else ()
+    index = argument.groups[0].entry_index or log.last_index
+    entries = log.slice(index, index) if argument.groups[0].term else ()
     return SentenceSubject(number, (argument.witness,), entries, argument=argument)
 
 

@@ -317,3 +317,16 @@ def test_each_server_that_too_many_logs_refuse_gets_an_argument():
                 assert argument
                 found += 1
     assert found >= 5
+
+
+def test_the_entry_that_names_a_group_is_marked_instead_of_a_later_one():
+    moves = f"{SECOND}; request x=B to S1; copy S1 -> S2 S3; request x=C to S1; elect S5 with S1 S4"
+    subject = told(board(moves)).subject
+    assert "have x=B" in groups(subject.argument)
+    assert [entry.text for entry in subject.entries] == ["x=B"]
+
+
+def test_a_server_that_forgets_its_vote_stays_among_the_voters_of_the_leader():
+    session = board("elect S1 with S2 S3; copy S1 -> S3", "5\nvariant vote_reset_in_term")
+    point = told(session, Secrecy(details=USUAL_DETAILS | {"majorities"}))
+    assert groups(point.subject.argument) == {"voted for S1": {1, 2, 3}}

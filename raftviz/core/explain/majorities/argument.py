@@ -18,6 +18,8 @@ class ServerGroup:
     servers: frozenset[int]
     name: str
     term: int = 0
+    entry_index: int = 0
+    """The index of the entry after which the group is named, or 0."""
 
 
 @attrs.frozen

@@ -226,6 +226,12 @@ def election_at(moment: Moment, candidate: int, term: int) -> ShownElection:
     return ShownElection(candidate, term, answers, prospect, unasked)
 
 
+def granting_voters(moment: Moment, candidate: int, term: int) -> frozenset[int]:
+    """Return the servers that have voted for a candidate in a term, even if they have lost this vote since."""
+    voters = {voter for voter, answer in _answers(moment, candidate, term) if answer.is_granted}
+    return frozenset({candidate, *voters} & moment.state.hosts.keys())
+
+
 def _answers(moment: Moment, candidate: int, term: int) -> Iterator[tuple[int, VoteAnswer]]:
     """Yield the answers to the requests of an election, oldest first, even from before the switch."""
     branch, first, rules = moment.branch, moment.count, ElectionRules.at(moment)

@@ -285,6 +285,7 @@ class SessionController(SessionSelector):
         elapsed, self._last_s = now - self._last_s, now
         playback = self.session.playback
         speed, broken, moved = playback.current_speed, self._broken, self.session.is_time_moving
+        count = self.session.count
         if self.session.tick(elapsed):
             self.comparing.follow()
             if self.session.playback.playing and self._state == self._shown_state:
@@ -297,7 +298,8 @@ class SessionController(SessionSelector):
             self.speed_changed.emit(playback)
         if not self.session.playback.playing:
             self.pause()  # A property was violated, or a move has ended.
-            self._say_violation()
+            move = last_move(self.session.moment)
+            self._say_violation(since=move.first if move else count - 1)
         elif self._broken > broken:
             # In a lesson, playback does not stop at a violation while a question waits for its
             # answer. So report the violation during playback.
@@ -576,11 +578,11 @@ class SessionController(SessionSelector):
     def _push(self, edit: Edit) -> None:
         self._undo_stack.push(Undoable(self.comparing.bound(edit)))
 
-    def _say_violation(self) -> None:
-        """Tell the latest harm, unless the caption, an author or a comparison tells it."""
+    def _say_violation(self, since: int = 0) -> None:
+        """Tell the latest harm from the event ``since`` on, unless the caption, an author or a comparison tells it."""
         session, violations = self.session, harmful(self.session.violations)
         has_author = self.caption or (session.spoilers.of_lesson and session.is_at_rest)
-        if not violations or has_author or self.comparing.beside:
+        if not violations or violations[-1].event < since or has_author or self.comparing.beside:
             return
         moment = session.moment
         if not (self.point.headline.is_violation or moment.secrecy.precedes_raft):

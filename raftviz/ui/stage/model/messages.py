@@ -8,7 +8,8 @@ from typing import NamedTuple
 import msgspec
 
 from raftviz.core.explain.message_words import DECIDING_FIELDS, MessageWords, stage_words
-from raftviz.core.sim.events import Lost
+from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.addresses import Address
@@ -111,6 +112,19 @@ def _is_routine(message: MessageState) -> bool:
     return message.words.is_routine if message.words else message.shape in ROUTINE_SHAPES
 
 
+def _is_superseded(lost: Flight, number: int, moment: Moment) -> bool:
+    """Return whether the link has carried a new message since the loss. A cross would seem to mark that one."""
+    if moment.network.is_whiteboard:  # The picture shows a whole move.
+        return False
+    events = (moment.branch[later].event for later in range(number, moment.count))
+    return any(
+        isinstance(event, Delivered)
+        and event.flight.cause > number
+        and (event.flight.source, event.flight.target) == (lost.source, lost.target)
+        for event in events
+    )
+
+
 def lost_message(state: StageState, number: int, *, has_words: bool) -> LostMessage | None:
     """Return the message that was lost in the event with this index, or None."""
     moment = state.moment
@@ -119,7 +133,7 @@ def lost_message(state: StageState, number: int, *, has_words: bool) -> LostMess
         return None
     flight, cluster = record.event.flight, state.cluster
     has_ends = {flight.source, flight.target} <= {*cluster.hosts, *cluster.clients}
-    if not (has_ends and is_shown(flight, state.details)):
+    if not (has_ends and is_shown(flight, state.details)) or _is_superseded(flight, number, moment):
         return None
     for message in shown_messages(state, [message_state(state, flight, has_words=has_words)]):
         source, target = map(moment.naming.name, message.link)

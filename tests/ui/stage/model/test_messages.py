@@ -49,3 +49,12 @@ def test_a_question_about_commits_hides_a_response_unless_its_text_points_at_it(
 
     messages = TrafficTracker().traffic(state, has_words=True).messages
     assert all(message.link[1] > 0 for message in messages) == is_hidden
+
+
+@pytest.mark.parametrize(("wait", "has_cross"), [("20ms", True), ("100ms", False)])
+def test_a_cross_stays_until_a_later_message_has_arrived_on_its_link(wait, has_cross):
+    sent = "cluster 3\ntimeout S1\nrun 200ms\nuntil messages == 0\nuntil in_flight(Heartbeat) == 2"
+    moment = now(played(f"{sent}\ndrop Heartbeat S1 -> S3\nrun {wait}").world)
+    loss = next(at for at in range(moment.count) if isinstance(moment.branch[at].event, Lost))
+
+    assert bool(lost_message(stage_state(moment), loss, has_words=True)) == has_cross

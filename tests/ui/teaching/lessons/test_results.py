@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.sim.actions.types import Crash, Elect, ReachVoters, Restart
+from raftviz.core.sim.actions.types import Copy, Crash, Elect, ReachVoters, Restart
 from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import lesson_file
@@ -92,3 +92,33 @@ def test_an_open_challenge_offers_no_new_attempt(board):
     play(board, Crash(5))
     assert not board.place.sentence.retry.isVisible()
     assert "again" not in board.place.sentence.text
+
+
+EARLY_COMMIT = """
+# Too early
+
+The leader commits alone.
+
+```{do}
+variant-on "commits: copies >= 1"
+request y=1 to S1
+```
+
+```{until} Make S2 the leader.
+leader == S2
+```
+
+```{attempt} All servers have it.
+copies("y=1") == 5
+```
+
+```{solution}
+elect S2 with S3 S4
+```
+"""
+
+
+def test_the_violation_of_an_earlier_move_is_not_told_as_the_result(shared_window, tmp_path):
+    student = at_step(shared_window, lesson_file(tmp_path, EARLY_COMMIT, BOARD), "too-early")
+    play(student, Copy(1, (2, 3, 4, 5)))
+    assert student.place.sentence.text == "All servers have it."
