@@ -37,6 +37,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-9"
 
+REWRITTEN = {("Fay", "pre-vote-and-check-quorum")}
+"""The half-done steps that have another run today, and so begin again."""
+
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Cy", "Dan", "Eve", "Fay"])
 
 
@@ -131,7 +134,8 @@ class TestProgress:
     def test_a_half_done_step_of_an_installed_lesson_keeps_its_moves(self, work, student, lesson):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
         resumed = stored_meaning.resumed_with_own_bug(store, text)
-        assert resumed == stored("places")[student][lesson]
+        is_rewritten = (student, lesson) in REWRITTEN
+        assert resumed == (None if is_rewritten else stored("places")[student][lesson])
 
 
 class TestFilesOfATeacher:

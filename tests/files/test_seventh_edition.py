@@ -112,6 +112,16 @@ class TestHomework:
         assert stored_meaning.browser_keys(new) == stored_meaning.browser_keys(old["handIn"])
 
 
+def in_current_lesson_on_pre_vote(place: dict) -> dict:
+    """Return a place with its step's current id, and the lesson's own answers in earlier steps that have changed."""
+    answers = place["answers"] | {"which-timeouts-protect-the-leader": [1, True]}
+    if answers.pop("click-the-server-that-can-notice-the-fault", None):
+        moved = "s1-will-step-down-what-happens-to-its-term-during-the-next-election-of-the-others"
+        answers |= {"which-rule-ends-the-wait": [1, True], moved: [1, True]}
+    step = place["step"].replace("only-one-link-fails", "only-two-links-fail")
+    return place | {"step": step, "answers": answers}
+
+
 class TestProgress:
     def test_the_export_keeps_its_scores(self, work):
         assert stored_meaning.scores(progress(work)) == stored("progress")["scores"]
@@ -140,6 +150,8 @@ class TestProgress:
             answers = expected["answers"] | {current: [value, True]}
             del answers[former]
             expected = expected | {"answers": answers}
+        if lesson == "pre-vote-and-check-quorum":
+            expected = in_current_lesson_on_pre_vote(expected)
         assert stored_meaning.resumed_work(store, text) == expected
 
 
