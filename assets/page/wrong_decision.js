@@ -1,4 +1,5 @@
 // Leads through a wrong decision: its story, its verdict, and then both endings. The window has the same order.
+// The story of a wrong idea has an outcome instead of a verdict and endings.
 // raftviz/ui/teaching/share/story_pictures.py prepares the pictures and the words.
 
 /** Return a verdict about a wrong decision. Only an unsafe one is red. */
@@ -18,8 +19,8 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
       element("p.given", words.given),
       hasPremise && element("p", opening),
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
-      isOver && element("p.outcome", endings[0].caption),
-      isOver && mistakeLine(words.verdict, story),
+      isOver && element("p.outcome", endings ? endings[0].caption : story.outcome),
+      isOver && endings && mistakeLine(words.verdict, story),
       ...after,
     );
   };
@@ -29,7 +30,8 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
   };
   const onPicture = (index) => {
     if (index < moves.length) lead(column(index), words.skip, () => stage.showPlayback(pictures, moves.length));
-    else lead(column(index), words.compare, compare);
+    else if (endings) lead(column(index), words.compare, compare);
+    else lead(column(index), words.goOn, goOn);
   };
   const pictures = { pictures: playback, title: "With your answer, picture", onPicture };
   stage.showPlayback(pictures, hasPremise ? 0 : 1, !stillness.matches);

@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 
 RIGHT = "This answer is right."
 
@@ -49,6 +50,8 @@ class ClassQuestion:
         """Return whether an answer is wrong, and servers can act as if it were right."""
         if value not in self.wrong_answers or not self.slide.has_cluster:
             return False
+        if idea := self.question.idea(value):
+            return idea_error(idea, self.slide.session, self.start) is None
         belief, hidden = self.question.belief(value), self.slide.session.history.hidden_variants
         return bool(self.decision or (belief and belief not in hidden))
 

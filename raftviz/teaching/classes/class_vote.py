@@ -36,7 +36,7 @@ class WrongVote:
     @property
     def is_playable(self) -> bool:
         """Whether servers can follow the answer."""
-        return bool(self.decision or self.belief)
+        return bool(self.decision or self.belief or self.question.idea(self.value))
 
     @property
     def sentence(self) -> str:

@@ -8,6 +8,7 @@ from raftviz.core.explain.decision_text import verdict_text, verdict_title
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.lessons.running.answers import answer_words, belief_text
@@ -17,6 +18,7 @@ from raftviz.ui.stories.player import StorySearch
 from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
+from raftviz.ui.teaching.decisions.played_idea import of_idea
 
 SEARCHING = "raftviz is searching for the effects …"
 
@@ -32,7 +34,11 @@ def following_answer(
     """Find the story of a wrong answer."""
     home, decision, details = asked.slide.session, asked.decision, story_details(asked.run)
     answer = answer_words(asked.question, value)
-    if decision is None:
+    if idea := asked.question.idea(value):
+        secrecy = of_story(home.spoilers.secrecy, details)
+        story = of_idea(home, asked.start, idea, secrecy, asked.question.own_server)
+        opening = story.opening
+    elif decision is None:
         belief = asked.question.belief(value)
         story = of_belief(home, belief, details)
         opening = f"Suppose that {belief_text(belief)}. {story.opening}"
@@ -43,7 +49,8 @@ def following_answer(
         suppose = "Suppose" if asked.is_open else "We go back, and suppose"
         opening = story.opening if found.yours.past else f"{suppose} that the answer is “{answer}”."
     story.run.spoilers.is_slide = True
-    return attrs.evolve(story, opening=opening, outcome=f"“{answer}” is wrong. {asked.solution}")
+    outcome = idea.ending if idea else f"“{answer}” is wrong. {asked.solution}"
+    return attrs.evolve(story, opening=opening, outcome=outcome)
 
 
 def _judged(story: SideStory, decision: OpenDecision, answer: int, moment: Moment) -> SideStory:

@@ -23,7 +23,8 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
     if run is None or (question := run.current.question) is None:
         return None
     # Finding the right answer of another question can take long.
-    if question.kind != "decide" and not any(option.belief for option in question.options):
+    has_story = any(option.belief or option.idea for option in question.options)
+    if question.kind != "decide" and not has_story:
         return None
     asked = asked_question(slide)
     return asked.playable_vote if asked else None

@@ -6,6 +6,7 @@ from raftviz.core.explain import decision_text
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
+from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.pointing import EntryTarget, targets_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
@@ -14,9 +15,11 @@ from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart
 from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
+from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.lessons.questions.point_answers import (
     are_all_drawn,
     point_answers,
@@ -24,7 +27,12 @@ from raftviz.ui.teaching.lessons.questions.point_answers import (
 )
 from raftviz.ui.teaching.share.page_html import text_tree
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
-from raftviz.ui.teaching.share.story_pictures import Preparing, story_pictures, wrong_decision
+from raftviz.ui.teaching.share.story_pictures import (
+    Preparing,
+    story_pictures,
+    wrong_decision,
+    wrong_idea,
+)
 
 
 def tapped_answers(run: LessonRun, part: StepPart, answer: Answer) -> Mapping[Picked, float]:
@@ -78,9 +86,12 @@ class HomeworkQuestions:
                 variant = question.belief(value)
                 if variant and variant not in hidden_variants(run.lesson, run.steps):
                     choice["belief"] = self._belief(run.session, variant)
+                if story := self._idea(run, answer, value, text):
+                    choice["consequence"] = story
             choices.append(choice)
         return {
             "choices": choices,
+            "playsAtOnce": any("consequence" in choice for choice in choices),
             "right": [] if correct is None else [correct],
             "rightWords": correct_words(answer),
             "orders": not targets and [question.order(str(at)) for at in range(PAGE_ORDERS)],
@@ -88,6 +99,15 @@ class HomeworkQuestions:
             "none": 0 if question.kind == "several" else None,
             "isCode": question.about_bug == "code",
         }
+
+    def _idea(self, run: LessonRun, answer: Answer, value: float, text: str) -> dict[str, object]:
+        """Return the author's run in which the answer with this value and text fails, if it has one."""
+        home, idea = run.session, answer.question.idea(value)
+        if idea is None or run.lesson.is_test or idea_error(idea, home, answer.asked_at):
+            return {}
+        secrecy = of_story(home.spoilers.secrecy)
+        story = of_idea(home, answer.asked_at, idea, secrecy, answer.question.own_server)
+        return result_of(wrong_idea(self._pictures, story, text))
 
     def _belief(self, session: Session, variant: str) -> dict[str, object]:
         """Return the run in which Raft works as a wrong answer assumes."""

@@ -16,6 +16,7 @@ from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BA
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_decision
 from raftviz.ui.teaching.lessons.questions.decide_card import CONTINUE_WITH_RAFT
+from raftviz.ui.teaching.lessons.questions.idea_card import BACK_TO_LESSON
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 
 _GOES_ON = "The run goes on with Raft's answer."
@@ -66,15 +67,23 @@ def wrong_decision(
     return {**played, "words": words, "isUnsafe": decision.is_unsafe(answer)}
 
 
+def wrong_idea(pictures: StagePictures, story: SideStory, answer: str) -> Preparing:
+    """Return what ``wrong_decision.js`` plays after a wrong answer that an author's story refutes."""
+    given = f"{decision_text.answer_line(answer)} {story.opening}"
+    played = yield from story_pictures(pictures, story)
+    return {**played, "words": {"given": given, "skip": SKIP, "goOn": BACK_TO_LESSON}}
+
+
 def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
-    """Return the picture before the first move and after each move, and both endings."""
-    assert story.endings is not None
+    """Return the picture before the first move and after each move, and the outcome or both endings."""
     run = story.run
     playback = [pictures.stage(resting_picture(run, story.opening))]
     for scene, text in enumerate(run.texts):
         run.finish(scene)
         playback.append(pictures.stage(resting_picture(run, text)))
         yield
+    if story.endings is None:
+        return {"playback": playback, "outcome": story.outcome, "hasPremise": story.has_premise}
     reach = max(side.table.last_index for side in story.endings)
     endings = [
         {

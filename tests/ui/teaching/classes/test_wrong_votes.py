@@ -10,9 +10,12 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.classes.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING
 from tests.teaching.classes.decision_slides import INTRODUCTION, deciding
+from tests.teaching.lessons.sample_ideas import CURE
+from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.class_votes import (
     DECISION,
     MOMENT,
+    VOTER,
     ask,
     decide,
     finish_search,
@@ -64,6 +67,17 @@ def test_the_verdict_precedes_the_endings_with_the_reason(person: Person, tmp_pa
     show.back()
     assert player.endings is None
     assert player.sentence == f"Unsafe. {player.story.endings[0].text}"
+
+
+@pytest.mark.long
+def test_the_wrong_idea_of_a_class_fails_on_the_stage(person: Person, tmp_path: Path) -> None:
+    text = HEAD + CURE.replace("- [x]", "shuffle: no\n- [x]")
+    (tmp_path / "cure.md").write_text(text, encoding="utf-8")
+    show = ask(person, tmp_path, "[Cure](lesson:cure)")
+    vote(person, 1, 9)
+    assert show.wrong_answer.begin_vote(show.shown, at_end=True)
+    finish_search(show)
+    assert show.wrong_answer.player.sentence == "The client waits."
 
 
 @pytest.mark.long
@@ -210,3 +224,22 @@ def test_page_down_finishes_a_playing_move_of_the_whiteboard(
     person.window.presenter.forward()
     assert not person.session.playback.playing
     assert show.shown.current_stop is show.shown.stops[1]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_a_presented_lesson_follows_a_tied_vote_first(person: Person, tmp_path: Path) -> None:
+    (tmp_path / "voter.md").write_text(VOTER, encoding="utf-8")
+    lessons = person.window.lessons
+    lessons.open(str(tmp_path / "voter.md"))
+    press(person, "present")
+    decide(person, right=5, wrong=5).done.click()
+    review = lessons.side_trips.review
+    review.finish_search()
+    press(person, "present-next")
+    assert person.session.violations
+    assert review.endings is None
+    press(person, "present-next")
+    assert review.endings.isVisible()
+    press(person, "present-next")
+    assert person.session is lessons.run.session

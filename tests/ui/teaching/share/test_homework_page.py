@@ -8,6 +8,7 @@ import pytest
 
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.teaching.lessons import point_lessons, sample_lessons
+from tests.teaching.lessons.sample_ideas import CURE
 from tests.ui.teaching.share.homework_pages import (
     OWN_LESSON,
     TWO_TASKS,
@@ -145,6 +146,14 @@ def test_committed_entries_keep_their_terms(tmp_path):
     # A tile of the committed log has its index instead of its term.
     in_cards = [tile for tile in texts if not str(tile[1]).startswith("#")]
     assert {"t2" in tile for tile in in_cards if {"x=41", "x=42"} & {*tile}} == {True}
+
+
+@pytest.mark.slow
+def test_a_wrong_idea_plays_at_once(tmp_path):
+    question = parts_of(tmp_path, lesson=sample_lessons.HEAD + CURE)[0]["question"]
+    (story,) = (choice["consequence"] for choice in question["choices"] if "consequence" in choice)
+    assert question["playsAtOnce"]
+    assert (len(story["playback"]), story["outcome"]) == (3, "The client waits.")
 
 
 @pytest.mark.slow
