@@ -69,7 +69,7 @@ class StepView {
 
   /** Return the story of the student's wrong decision, unless a test shows Raft's answer first. */
   ownStory(part) {
-    return part.question.playsAtOnce && this.choiceIn(part).consequence;
+    return part.question.playsAtOnce && this.choiceIn(part)?.consequence;
   }
 
   /** Give the main button a text and a function. If the focus is lost, move it to what the student needs next. */

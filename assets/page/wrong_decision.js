@@ -34,6 +34,6 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
     else lead(column(index), words.goOn, goOn);
   };
   const pictures = { pictures: playback, title: "With your answer, picture", onPicture };
-  stage.showPlayback(pictures, hasPremise ? 0 : 1, !stillness.matches);
+  stage.showPlayback(pictures, 0, !stillness.matches);
   stage.node.scrollIntoView({ block: "nearest" });
 }

@@ -112,10 +112,12 @@ def test_a_wrong_answer_is_explained_alone_after_its_message_has_arrived(page):
 def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     page.run("window.setTimeout = () => {}")
     choose(page, "No")
-    assert page.texts(".own-story li")
-    page.go_on(".outcome")
-    assert not page.texts(".endings, .explanation")
+    assert not page.texts(".own-story li, .judged")
     page.click(".lead")
+    assert page.texts(".own-story li")
+    assert page.texts(".judged")
+    assert not page.texts(".endings, .explanation")
+    page.press(Keys.ENTER)
     assert len(page.texts(".endings canvas, .reason")) == 3
 
 
