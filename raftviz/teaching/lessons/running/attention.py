@@ -124,6 +124,8 @@ def needs_play_bar(run: LessonRun) -> bool:
 def needs_return_note(run: LessonRun) -> bool:
     """Return whether to say that a detour has ended. Sliders and a new scene replace the picture anyway."""
     step = run.current
+    if step.played_over_moves == step.block_index:
+        return True
     is_new = step.tells_return and step.returned_to == step.block_index
     return is_new and not (step.study or begun_scenes(run))
 

@@ -280,7 +280,11 @@ class LessonRun:
         """Perform the part of a history that waits for a click. Return the position before it, or None."""
         self.passages.close()
         self.reveals.leave()
+        step = self.current
+        own_moves = self.look_ahead.actions(step.position, self.session.cursor)
         start = self.blocks.play()
+        if start and own_moves:
+            step.played_over_moves = step.block_index
         self.observer.skip_events()
         return start
 

@@ -234,3 +234,10 @@ def test_a_return_long_after_the_students_moves_gets_a_note_only_if_a_term_falls
     run.next_without_detour()
     assert run.current.returned_to is not None
     assert needs_return_note(run) is falls
+
+
+@pytest.mark.parametrize("moves", [(), (Elect(3, (4, 5)),)])
+def test_a_play_gets_a_note_only_if_it_takes_back_moves(moves) -> None:
+    run = after(*moves, text="# A\n\nText.\n\n```{play} S1 copies.\ncopy S1 -> S2\n```\n")
+    run.play_action()
+    assert needs_return_note(run) is bool(moves)
