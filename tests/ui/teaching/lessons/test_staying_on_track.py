@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.ui.teaching.decisions.consequence_view import GrowingStory
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from tests.teaching.lessons.running.sample_tasks import BOARD
 from tests.teaching.lessons.sample_hunts import HEAD, QUESTIONS, TASK
@@ -74,6 +75,22 @@ def test_a_long_proof_takes_no_room_from_an_explanation(opened):
     card = student.card
     assert card.height() >= card.heightForWidth(card.width())
     assert card.visibleRegion().contains(QPoint())
+
+
+@pytest.mark.long
+def test_a_growing_story_keeps_its_newest_line_in_view(opened, qtbot, request):
+    student = opened(REPAIR, REPAIR_HEAD)
+    lessons, page = student.place.lessons, student.place._page
+    lessons.steps.answer(float(not student.run.current.open_decision.right))
+    review = lessons.side_trips.review
+    review.finish_search()
+    page.limit_height(12 * page.fontMetrics().height())
+    request.addfinalizer(lambda: page.limit_height(None))
+    QApplication.processEvents()
+    review.go_on()
+    story = page.widget().findChild(GrowingStory)
+    qtbot.waitUntil(lambda: page.verticalScrollBar().value() > 0)
+    qtbot.waitUntil(lambda: not story.outcome.visibleRegion().isEmpty())
 
 
 def test_each_line_of_a_long_proof_is_below_the_previous_one(opened):
