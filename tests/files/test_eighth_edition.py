@@ -117,6 +117,11 @@ class TestProgress:
     ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
         expected = None if lesson in REWRITTEN[student] else stored("places")[student][lesson]
+        if (student, lesson) == ("Fay", "what-is-committed"):
+            # The lesson has replaced a question before her step, and answers the new one for her.
+            answers = expected["answers"] | {"copies-that-protect-an-old-entry": [1, True]}
+            del answers["who-can-win-after-three-copies"]
+            expected = expected | {"answers": answers}
         if (student, lesson) == ("Eve", "changing-members"):
             # The lesson has another question before her step, and answers it for her.
             expected = expected | {"answers": {"who-wins-while-s5-joins": [12, True]}}

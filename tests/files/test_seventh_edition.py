@@ -44,6 +44,7 @@ REWRITTEN = {
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
 REPLACED_QUESTIONS = {
+    "what-is-committed": ("who-can-win-after-three-copies", "copies-that-protect-an-old-entry", 1),
     "why-agree": ("who-may-continue", "how-many-of-four-may-continue", 1),
     "batching-and-pipelining": (
         "decide-appendentriesresponse-s2-s1",
