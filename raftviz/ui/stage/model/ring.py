@@ -143,7 +143,7 @@ def shown_clients(
     """Return the clients, except idle ones.
 
     After a student's decision, a crowded row shows only the harmed clients, the ``named`` ones, and those
-    with a message in flight.
+    with a message in flight. If the clock runs after a wrong answer, it also shows who still waits.
     """
     shown = [client for client in state.clients if client.is_broken or not client.is_idle]
     if named is None or len(state.clients) <= _MOST_CLIENTS or not _own_server(state):
@@ -151,6 +151,9 @@ def shown_clients(
     flights = state.cluster.flights.values()
     ends = (end for flight in flights for end in (flight.source, flight.target))
     named = {*named, *ends, *(receipt.command.client for receipt in state.harm.receipts)}
+    network = state.cluster.network
+    if network.is_overruled and not network.is_whiteboard:
+        named = {*named, *(client.id for client in shown if client.asked)}
     return tuple([client for client in shown if client.is_broken or client.id in named])
 
 
