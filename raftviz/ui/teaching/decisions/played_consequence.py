@@ -6,15 +6,16 @@ The window, slides and homework pages all show the result.
 
 import attrs
 
+from raftviz.core.explain.moves.story_voice import StoryVoice
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
-from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.consequences.future import harms_of
@@ -59,10 +60,11 @@ def of_decision(
     titles, tables = ending_tables(yours, rafts, decision, found.kind)
     opening = UNCOVERED
     if past := found.yours.past:
+        voice = StoryVoice(decision.server.id)
         titles = [f"{title}, if requests are lost" for title in titles]
         opening = (
-            f"This time nothing was lost. But suppose that the requests from {name(past.sender)} "
-            f"did not reach {names(past.unreached)}."
+            f"This time nothing was lost. But suppose that the requests from {voice.name(past.sender)} "
+            f"did not reach {voice.names(past.unreached)}."
         )
     tone = "broken" if found.kind == "harm" else "strong"
     endings = (
@@ -70,7 +72,20 @@ def of_decision(
         RunEnding(titles[1], tables[1], found.rafts.ending, "good"),
     )
     yours.rewind()
-    return SideStory(yours, opening, endings=endings, has_premise=past is not None)
+    has_premise = past is not None
+    has_bad_luck = has_premise or any(_is_bad_luck(scene.act) for scene in found.yours.scenes)
+    return SideStory(
+        yours, opening, endings=endings, has_premise=has_premise, has_bad_luck=has_bad_luck
+    )
+
+
+def _is_bad_luck(act: acts.Action | None) -> bool:
+    """Return whether an action is a fault, a timeout, or the end of reliable delivery."""
+    if isinstance(act, acts.Whiteboard):
+        return act.is_on
+    if isinstance(act, acts.ExchangeMove) and act.reach.mishap:
+        return True
+    return isinstance(act, acts.Crash | acts.Timeout | acts.Elect | acts.Partition | acts.Drop)
 
 
 def of_belief(home: Session, variant: str, details: Details | None = None) -> SideStory:
