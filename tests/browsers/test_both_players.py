@@ -25,6 +25,8 @@ from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
 from tests.browsers.sample_lessons import NUMBER
+from tests.teaching.lessons.sample_ideas import CURE
+from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.homework.assignment_steps import wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.teaching.homework.page_student import buttons_of, press, run_of
@@ -205,6 +207,19 @@ def repeat(tablet: Tablet, move: Move) -> None:
         else:
             tablet.tap(f"main button[value='{value:.0f}']")
     tablet.run(_PRESS, move.button)
+
+
+def test_a_wrong_idea_fails_before_its_explanation_on_the_page_too(qapp, tablet, tmp_path):
+    write_homework(tmp_path / "week.html", OWN_LESSON, HEAD + CURE)
+    tablet.open_unused(tmp_path / "week.html")
+    tablet.run("const wait = setTimeout; window.setTimeout = run => wait(run)")
+    tablet.sign_in(NAME, STUDENT_ID)
+    tablet.tap(".item")
+    tablet.answer(1)
+    tablet.wait_until(lambda: tablet.texts(".outcome") == ["The client waits."])
+    assert not tablet.texts(".explanation")
+    tablet.skip_own_story()
+    assert "A majority" in tablet.text(".explanation")
 
 
 def test_the_same_answers_give_the_same_screens_and_points(qtbot, tablet, assignment, tmp_path):

@@ -140,7 +140,9 @@ class StepController(QObject):
             run.reveals.show_stop(answer)
         elif answer.is_revealed and not run.is_slide:
             run.passages.show_explanation()
-        if self._side_trips.play_idea(answer):
+        # The page of a homework plays only an author's ideas, and the window must show the same.
+        may_play = not self.follows_page() or answer.question.idea(answer.value)
+        if may_play and self._side_trips.play_idea(answer):
             return
         self._active.update()
         # The lesson may have performed actions after the answer, so update the window.

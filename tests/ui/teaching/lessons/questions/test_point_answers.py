@@ -107,6 +107,7 @@ def test_screen_readers_get_a_check_box_for_each_object(person: Person) -> None:
 
 def test_the_answer_shows_right_wrong_and_missed_objects(person: Person) -> None:
     give_answer(person.window, 1 + 8)
+    person.window.lessons.side_trips.close()
     verdicts = map(
         person.window.controller.picture_question.verdict, map(PickedServer, range(1, 6))
     )
@@ -138,6 +139,7 @@ def delete_old_widgets() -> None:
 
 def test_the_verdicts_stay_when_the_page_is_redrawn(person: Person) -> None:
     give_answer(person.window, 1)
+    person.window.lessons.side_trips.close()
     person.window.panels["lessons"].view.set_theme(LIGHT)
     delete_old_widgets()
     assert person.window.controller.picture_question.verdict(PickedServer(1)) == "right"
