@@ -70,7 +70,7 @@ def test_the_text_is_below_the_whiteboard_after_a_wrong_vote(person: Person, tmp
     decide(person, right=35, wrong=80)
     press(person, "present-next")
     finish_search(show)
-    assert show.wrong_answer.player.story.opening in projected(person)
+    assert show.wrong_answer.player.story.run.texts[0] in projected(person)
     assert not person.window.lessons.audience.slide_text.has_column
 
 
