@@ -38,7 +38,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-7"
 
 REWRITTEN = {
-    "Eve": ("what-is-committed", "why-raft-is-safe", "changing-members"),
+    "Eve": (
+        "pre-vote-and-check-quorum",
+        "what-is-committed",
+        "why-raft-is-safe",
+        "changing-members",
+    ),
     "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
@@ -114,13 +119,16 @@ class TestHomework:
 
 
 def in_current_lesson_on_pre_vote(place: dict) -> dict:
-    """Return a place with its step's current id, and the lesson's own answers in earlier steps that have changed."""
-    answers = place["answers"] | {"which-timeouts-protect-the-leader": [1, True]}
-    if answers.pop("click-the-server-that-can-notice-the-fault", None):
-        moved = "s1-will-step-down-what-happens-to-its-term-during-the-next-election-of-the-others"
-        answers |= {"which-rule-ends-the-wait": [1, True], moved: [1, True]}
-    step = place["step"].replace("only-one-link-fails", "only-two-links-fail")
-    return place | {"step": step, "answers": answers}
+    """Return Fay's place with the answers that the lesson gives for her in earlier steps that have changed."""
+    moved = "s1-will-step-down-what-happens-to-its-term-during-the-next-election-of-the-others"
+    answers = place["answers"] | {
+        "which-timeouts-protect-the-leader": [1, True],
+        "s5-asks-would-you-vote-for-me-click-every-server-that-should-say-yes": [4, True],
+        "which-rule-ends-the-wait": [1, True],
+        moved: [1, True],
+    }
+    del answers["click-the-server-that-can-notice-the-fault"]
+    return place | {"answers": answers}
 
 
 class TestProgress:
@@ -151,7 +159,7 @@ class TestProgress:
             answers = expected["answers"] | {current: [value, True]}
             del answers[former]
             expected = expected | {"answers": answers}
-        if lesson == "pre-vote-and-check-quorum":
+        if (student, lesson) == ("Fay", "pre-vote-and-check-quorum"):
             expected = in_current_lesson_on_pre_vote(expected)
         assert stored_meaning.resumed_work(store, text) == expected
 
