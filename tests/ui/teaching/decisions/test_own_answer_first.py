@@ -232,8 +232,9 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(person
     assert window.lessons.open("what-must-be-on-disk")
     window.lessons.steps.begin_at(2)
     decide(person, NO)
+    main = view(person).main
+    qtbot.waitUntil(lambda: window.focusWidget() is main)
     for _ in ("skip", "both endings", "continue"):
-        qtbot.waitUntil(lambda: window.focusWidget() is view(person).main)
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
     assert window.focusWidget() is panel(person).buttons.on
     assert WITHOUT_BAD_LUCK in spoken(person)

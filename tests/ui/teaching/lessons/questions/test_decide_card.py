@@ -166,7 +166,8 @@ def test_a_class_votes_on_a_decision(window):
     window.lessons.audience.set_polling(polling=True)
     assert len(card(view).poll.hands) == 2
     window.lessons.steps.answer(YES, Poll((7, 3)))
-    window.lessons.steps.skip_to_verdict()
+    assert window.lessons.side_trips.is_away
+    window.lessons.side_trips.close()
     assert "3 of 10" in card(view).verdict.text()
     window.lessons.audience.set_polling(polling=False)
 
