@@ -39,6 +39,8 @@ class SideTrips(QObject):
         """The answer whose review plays before Raft's answer. Its question can still be open."""
         self.refuted: Answer | None = None
         """The last answer for which ``play_idea`` has found a story."""
+        self.wrong_value = 0
+        """The wrong decision that ``play_mistake`` shows. After a right second try, it is the first one."""
         self._unlucky: Answer | None = None
         context.controller.edited.connect(self._withdraw_offer)
         active.view.step_left.connect(self.close)
@@ -68,7 +70,7 @@ class SideTrips(QObject):
         controller.ask_on_picture(None)
         review = StoryPlayer(self._context, self, "Return to the lesson")
         review_mistake(review, run, mistake, is_corrected=answer.is_right)
-        self.decided = answer
+        self.decided, self.wrong_value = answer, int(mistake.value)
         self._begin(review, answer, "")
         # The update stores the answer before the first frame, but it also pauses the story.
         is_playing = review.has_begun

@@ -110,10 +110,9 @@ class MistakeCard(QuestionCard):
         assert trips.review is not None
         super().__init__("", answered_question(question, lessons, theme))
         self.remove_box()
-        self.is_finished, wrong = True, int(answer.value)
+        self.is_finished, wrong = True, trips.wrong_value
         if answer.is_right:
             self.add(decision_verdict(decision, int(answer.value)))
-            wrong = int(run.current.tried(question)[0])
         else:
             self.add(verdict_label(answer_line(answer_words(question, answer.value))))
         self.add_note(lessons, question, answer)
