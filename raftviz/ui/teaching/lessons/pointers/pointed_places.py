@@ -66,7 +66,7 @@ def pointer_holds(pointer: TextPointer, stage: Stage, session: Session) -> bool:
     if pointer.fact is None:
         return bool(pointed_places(pointer, stage))
     return pointer.fact.holds(
-        StateCursor(session.history, session.branch, session.count, session.count)
+        StateCursor(session.history, session.branch, session.count, session.count, session.checker)
     )
 
 
