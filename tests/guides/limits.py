@@ -93,6 +93,14 @@ LIMITS = {
             "teaching.lessons.parsing.slider_parser.MOST_PREPARED",
             "",
         ),
+        "maximum number of sentences in an idea": (
+            "teaching.lessons.parsing.idea_parser.MOST_SCENES",
+            "",
+        ),
+        "maximum number of events for each of these sentences": (
+            "teaching.lessons.running.wrong_ideas._MOST_EVENTS",
+            "",
+        ),
         "maximum number of words in a step": ("teaching.lessons.authoring.checker.MOST_WORDS", ""),
         "maximum number of pixels in all images": (
             "teaching.lessons.parsing.pictures.MAX_PIXELS",
@@ -165,6 +173,7 @@ NOT_FOR_USERS = {
     "teaching.lessons.progress.resuming.MAX_WAY_EVENTS",
     "teaching.lessons.running.attempts._MOST_LINES",
     "teaching.lessons.running.correct_answer.MAX_EVENTS",
+    "teaching.lessons.running.misjudged_election._MOST_TIMEOUTS",
     "teaching.lessons.running.move_search.MOST_EVENTS",
     "teaching.lessons.running.outlook._MOST_PLANS",
     "teaching.lessons.running.step_progress.MOST_HANDS",

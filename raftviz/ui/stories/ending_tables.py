@@ -55,7 +55,8 @@ def hall_tables(yours: LogsTable, rafts: LogsTable) -> list[LogsTable]:
     pairs = [*zip(yours.rows, rafts.rows, strict=False)]
     has_same_logs = all([*one.body.log] == [*other.body.log] for one, other in pairs)
     has_votes = has_same_logs and any(one.head.vote != other.head.vote for one, other in pairs)
-    has_facts = len({row.facts for pair in pairs for row in pair}) > 1
+    facts = {row.facts for pair in pairs for row in pair if row.facts}
+    has_facts = len(facts) > 1 or any(one.facts != other.facts for one, other in pairs)
     has_reads = any(receipt.entry is None for receipt in yours.harm.receipts)
     # Tickets in two columns do not show that they are for one seat.
     columns = {it.entry.index for it in tickets_for_one_seat(yours.receipts) if it.entry}

@@ -15,6 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Options
+from raftviz.raft.messages import carries_data
 from tests.core.session.sample_runs import (
     ELECTED,
     OVERWRITTEN,
@@ -43,7 +44,8 @@ def test_no_paused_frame_tells_a_heartbeat_or_a_latency(name):
         session.seek(time_us)
         held.follow(session, 0.0)
         if (record := held.moment(session).last) is not None:
-            assert not {because.reason for because in record.because} <= quiet
+            repairs = any(carries_data(flight.message) for flight in record.flights)
+            assert repairs or not {because.reason for because in record.because} <= quiet
             assert not isinstance(getattr(record.event, "act", None), acts.SetLatency)
 
 

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from raftviz.core.sim.details import DETAIL_TITLES, LEVELS, USUAL_DETAILS
+from raftviz.core.sim.staging import Staging
 from raftviz.files.startup_document import open_session
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import read_plan
@@ -87,6 +88,7 @@ def test_the_sentence_of_the_first_level_names_no_term():
 
 def test_the_first_level_tells_a_commit_without_its_reason():
     session = open_session("new-leader")
+    session.spoilers.staged = lambda: Staging(is_lesson=True)
     session.seek(612_000)
     happened, _, _ = shown_page(session)[0].sentence.partition(", which")
     session.spoilers.level = BASIC
