@@ -15,13 +15,13 @@ from raftviz.raft.server import Server
 NOTES = {
     properties.ELECTION_SAFETY: "second leader",
     properties.LEADER_APPEND_ONLY: "deleted {entry} as the leader",
-    properties.LOG_MATCHING: "logs differ up to {entry}",
-    properties.LEADER_COMPLETENESS: "a leader lacks {entry}",
+    properties.LOG_MATCHING: "logs differed up to {entry}",
+    properties.LEADER_COMPLETENESS: "a leader lacked {entry}",
     properties.STATE_MACHINE_SAFETY: "executed a different entry",
     properties.COMMIT_QUORUM: "committed {entry} too early",
     properties.DURABLE_COMMITS: "lost {entry}",
-    properties.ORDERING: "log and state disagree at {entry}",
-    properties.CORRECT_MATCH_INDEX: "copies of {entry} are miscounted",
+    properties.ORDERING: "log and state disagreed at {entry}",
+    properties.CORRECT_MATCH_INDEX: "copies of {entry} were miscounted",
     properties.CORRECT_SNAPSHOTS: "stored a wrong snapshot",
     properties.MONOTONIC_TERM: "went back to an older term",
     properties.MONOTONIC_COMMIT_INDEX: "took back a commit",
@@ -33,7 +33,7 @@ NOTES = {
     properties.EXACTLY_ONCE_EXECUTION: "executed a command twice",
     properties.LINEARIZABILITY: "sent a wrong result",
     properties.NO_PANIC: "stopped on an error",
-    properties.TIMELY_REPLICATION: "leaves a follower behind",
+    properties.TIMELY_REPLICATION: "left a follower behind",
     properties.BOUNDED_MESSAGES: "sent a request twice",
     properties.ONE_CHANGE_AT_A_TIME: "changed members too early",
     properties.OVERLAPPING_MAJORITIES: "allowed two majorities",
@@ -89,6 +89,10 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
         ):
             servers, words = [follower], f"confirmed #{index}, but has not saved it"
             template = "{server} confirmed {entry}, but does not have it on its disk."
+            disk = moment.state.hosts[follower].disk.durable
+            if log_holds(disk.log, index, actor.log.term_at(index) or 0):
+                words = f"confirmed #{index} before saving it"
+                template = "{server} confirmed {entry} before it was on its disk."
     return servers, words, say(template, server=moment.naming.mentions(servers), entry=entry)
 
 

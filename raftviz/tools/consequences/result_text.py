@@ -8,7 +8,7 @@ from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
@@ -100,6 +100,20 @@ def of_later_role(me: int, decided: World, end: World) -> str:
     return f" You became a {last} only later." if end.hosts[me].is_up and last != chosen else ""
 
 
+def of_unsent_response(decision: OpenDecision, start: World, end: World) -> str:
+    """Return a further sentence if a crash has come before the response that waited for the disk."""
+    me, sender = decision.server.id, decision.flight.source
+    for record in end.branch.records(start.moment.count):
+        if record.part != me:
+            continue
+        if any(flight.target == sender for flight in record.flights):
+            break
+        if isinstance(record.after, Host) and record.after.status is CRASHED:
+            name = StoryVoice(me).name(sender)
+            return f" You crashed before responding, so {name} did not count on you."
+    return ""
+
+
 def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:
     """Return the lines about a lost command. It ``is_kept`` if Raft has confirmed it, too."""
     if passenger := for_display(passenger_of(entry.text)):
@@ -162,6 +176,7 @@ def _of_missed_goal(delay: GoalDelay) -> str:
 
 
 def _of_recovery(delay: GoalDelay, start: World) -> str:
+    missed = f"{capitalized(delay.goal.who)} {delay.goal.missed}"
     if delay.waited_us:
         # The times count from the decision. With the clock, a client has already waited before it.
         further = "" if start.network.is_whiteboard else "another "
@@ -169,8 +184,8 @@ def _of_recovery(delay: GoalDelay, start: World) -> str:
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:
-        cost = "during a needless disk write"
-    return f"{capitalized(delay.goal.who)} {delay.goal.missed} {cost}. {RECOVERS}"
+        return f"{missed} during a needless disk write."
+    return f"{missed} {cost}. {RECOVERS}"
 
 
 def _duration(duration_us: int) -> str:

@@ -1,5 +1,6 @@
 """The games of lesson 12 end as its text says, whichever majority the student chooses."""
 
+import attrs
 import pytest
 
 from raftviz.core.explain.point import resting_point
@@ -45,6 +46,7 @@ def test_the_ring_shows_the_chosen_majority_and_a_shared_server(voters):
 
 def test_of_all_servers_that_refuse_the_ring_marks_the_labeled_voter():
     run = game(COMMITTED)
+    run.session.spoilers.staged = lambda: attrs.evolve(run.staging, labels=((3, "voter"),))
     play(run, "reach S5 -> S1 S2 S3 S4")
     assert resting_point(run.session).subject.argument.witness == 3
 

@@ -75,12 +75,17 @@ def groups_sign(
     if argument.witness and len(shared) <= 2:  # A larger overlap is plain without names.
         wanted[:0] = [("in both", frozenset({server}), None) for server in shared]
     names: list[tuple[str, Box, int | None]] = []
+    # Beside a tally, a name would read as its caption.
+    near_tallies = [sign.box.grown(4 * font, 4 * font) for sign in tallies]
     for text, servers, term in wanted:
         half = min(text_width(text, font, bold=True), 10 * font) / 2, 0.7 * font
         taken = [box.grown(font, 2) for _, box, _ in names] + [sign.box for sign in tallies]
-        boxes = _places(plan, servers, half, taken)
+        boxes = (
+            (any(map(box.touches, near_tallies)), cost, box)
+            for cost, box in _places(plan, servers, half, taken)
+        )
         if found := min(boxes, default=None):
-            names.append((text, found[1], term))
+            names.append((text, found[-1], term))
     members = tuple((group.name, group.servers) for group in groups)
     return GroupsSign(areas, tuple(names), font, plan.radius + 2, members)
 

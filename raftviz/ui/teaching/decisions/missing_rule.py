@@ -52,6 +52,16 @@ _CHANGES = {
 It is empty if the catalogue has only the opposite mistake.
 """
 
+_PARTS_OF_RULES = {
+    "vote_not_persisted": "Before it responds, a server saves its vote.",
+    "log_not_persisted": "Before it responds, a server saves its new entries.",
+}
+"""These changes lack only a part of Raft's sentence. The whole sentence would answer other decisions, too."""
+
+
+def _rule_of(change: str) -> str:
+    return _PARTS_OF_RULES.get(change) or raft_sentence(change)
+
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
     """Return a change that lacks the rule which an answer breaks. It is empty unless the answer is unsafe."""
@@ -72,7 +82,7 @@ class MissingRule(QWidget):
     def __init__(self, change: str, show: Callable[[str], object]) -> None:
         super().__init__()
         heading = text_label(_HEADING, scale=READING_SCALE, bold=True)
-        self.sentence = text_label(raft_sentence(change), scale=READING_SCALE)
+        self.sentence = text_label(_rule_of(change), scale=READING_SCALE)
         self.link = link_button("Try Raft without it on the page Rules", partial(show, change))
         column_layout(self, heading, self.sentence, FlowRow(self.link), margins=0, spacing=3)
 
@@ -85,5 +95,5 @@ def missing_rule(change: str, moment: Moment, show: Callable[[str], object]) -> 
 def missing_rule_text(change: str, moment: Moment) -> str:
     """Name the rule that a change lacks. Return an empty text if this could reveal a hidden bug."""
     is_secret = moment.history.is_bug_hunt or change in moment.history.hidden_variants
-    sentence = raft_sentence(change)
+    sentence = _rule_of(change)
     return f"{_HEADING} {sentence}" if sentence and not is_secret else ""

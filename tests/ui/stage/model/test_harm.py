@@ -236,3 +236,8 @@ def test_a_move_tells_a_deletion_and_not_the_disk_write_after_it():
     moves = f"{COMMITTED}; elect S5; elect S5 with S3 S4; request x=B to S5; copy S5 -> S3"
     session = board(moves, "5\nvariant no_log_check")
     assert resting_point(session).headline.violation.property is COMMITTED_ENTRIES_KEPT
+
+
+def test_a_note_stops_calling_an_entry_unsaved_when_it_is_on_disk():
+    session = board(f"{SOLD}; elect S2", "3 machine=seats\nvariant log_not_persisted")
+    assert harm_of(session).notes == ((2, "confirmed #1 before saving it"),)

@@ -10,6 +10,7 @@ from PySide6.QtGui import QPainterPath, QPainterPathStroker
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
 from raftviz.core.explain.point import point_at
 from raftviz.raft.sentences import say
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, qt_path, qt_pen
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.frame import still_frame
@@ -17,6 +18,7 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.group_areas import draw_groups, groups_sign
 from raftviz.ui.stage.ring.layout import layout
+from raftviz.ui.stage.ring.symbol_data import TallySign
 from tests.core.explain.moments import REFUSED
 from tests.core.sim.whiteboards import board, play
 
@@ -89,3 +91,12 @@ def test_the_ring_omits_groups_that_are_outdated():
     subject = point_at(session.moment, session.milestones).subject
     play(session, "elect S3 with S1 S4; copy S3 -> S4")
     assert cluster_picture(still_frame(session.moment, (), subject), SIZE).groups is None
+
+
+def test_a_name_keeps_away_from_a_tally():
+    plan = layout(SIZE, (1, 2, 3, 4, 5))
+    argument = Argument((ServerGroup(frozenset({1, 2, 3}), "old"),), 0, say(""))
+    ((_, best, _),) = groups_sign(plan, argument).names
+    tally = TallySign(None, None, Box.around(*best.at(0.5, -1), 2, 2), 0)
+    ((_, box, _),) = groups_sign(plan, argument, (tally,)).names
+    assert not box.touches(tally.box.grown(30, 30))

@@ -12,7 +12,7 @@ from raftviz.core.sim.decisions.decision import (
 )
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.raft.messages import AppendEntriesResponse
-from raftviz.ui.teaching.decisions.missing_rule import change_of
+from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from tests.core.sim.worlds import do, flights, led_by, wait
 from tests.tools.consequences.campaign import free_decision, further_round_decision, round_decision
 
@@ -57,3 +57,7 @@ def test_an_early_commit_in_joint_consensus_lacks_the_rule_of_both_lists():
 
 def test_a_decision_in_joint_consensus_names_the_old_voters():
     assert "old voters are S1, S2 and S3" in " ".join(map(str, known_facts(joint_commit(), 5)))
+
+
+def test_the_rule_for_an_unsaved_vote_tells_nothing_about_the_log():
+    assert missing_rule_text("vote_not_persisted", led_by().moment).endswith("saves its vote.")

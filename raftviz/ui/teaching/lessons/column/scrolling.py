@@ -86,6 +86,10 @@ class StepArea(StretchingPageArea):
         lowest = _top(self, last) + last.height() + 2 * _MARGIN - self.viewport().height()
         bar.setValue(min(max(bar.value(), lowest), top))
 
+    def has_room_for(self, first: QWidget, last: QWidget) -> bool:
+        """Return whether the widgets from ``first`` to ``last`` can be in view together."""
+        return _top(self, last) + last.height() - _top(self, first) <= self.viewport().height()
+
     @property
     def task_height(self) -> int:
         """The height in pixels that this area needs to show the whole open task or question."""

@@ -110,6 +110,9 @@ class StepPage(StepArea):
         if run.current.is_done and not shows_hint and (proof := page.findChild(ProofCard)):
             unfolded = next(widget for widget in widgets if not isinstance(widget, FoldedLines))
             self.scroll_to(unfolded, proof)
+            verdict = unfolded.verdict if isinstance(unfolded, QuestionCard) else None
+            if verdict and self.has_room_for(verdict, proof):
+                self.scroll_to(verdict, proof)  # The student has already read the question.
         if run.lesson.is_challenge and (offer := page.findChild(QWidget, AGAINST_RAFT)):
             self.scroll_to(offer)  # A long list of moves stands above it.
         for line in page.findChildren(FoldedLine):
