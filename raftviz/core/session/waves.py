@@ -8,7 +8,7 @@ The grouping depends only on the run. Therefore, steps in both directions stop a
 """
 
 from collections.abc import Collection, Iterable, Iterator
-from itertools import chain, islice
+from itertools import islice
 
 import attrs
 
@@ -28,8 +28,14 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.raft.server import Leader
 
-_MOST_BETWEEN = 40
-"""If more events without news lie between two messages, the second one is too late for the wave."""
+_MOST_BETWEEN = 3
+"""After this number of other events for each server, a message is too late for its wave.
+
+A round of heartbeats has two events for each server.
+"""
+
+_Source = tuple[int, str]
+"""The number of the event that has caused a wave, and which of its effects the wave contains."""
 
 
 @attrs.frozen
@@ -64,7 +70,7 @@ def ends_wave(moment: Moment) -> bool:
         return False
     if moment.history.own_rules:  # They cannot run aside, so each of their events is a wave.
         return True
-    following = _first_news(chain(_later(moment, len(moment.branch)), _unsimulated(moment)))
+    following = _first_news(islice(_ahead(moment), _reach(moment)))
     return following is None or not continues_wave(moment.count - 1, following)
 
 
@@ -76,12 +82,13 @@ def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> 
     if not is_wave_news(moment):
         return _interrupted_wave(moment, violating) if moment.count - 1 in violating else None
     numbers, first, end = [moment.count - 1], moment, moment
-    while earlier := _first_news(_earlier(first)):
+    source = _source(moment.count - 1, moment)
+    while earlier := _adjacent_news(source, first, _earlier(first, since=source[0])):
         if _is_parted(earlier, first, violating) or not continues_wave(earlier.count - 1, first):
             break
         numbers.insert(0, earlier.count - 1)
         first = earlier
-    while later := _first_news(_later(end, until)):
+    while later := _adjacent_news(source, end, range(end.count, until)):
         if _is_parted(end, later, violating) or not continues_wave(numbers[-1], later):
             break
         numbers.append(later.count - 1)
@@ -91,7 +98,7 @@ def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> 
 
 def _interrupted_wave(moment: Moment, violating: Collection[int]) -> Wave | None:
     """Return the wave that would go on, if the last event had not exceeded the time limit of a property."""
-    earlier = _first_news(_earlier(moment))
+    earlier = _first_news(_after(moment, _earlier(moment)[: _reach(moment)]))
     if earlier is None or _is_parted(earlier, moment, violating) or ends_wave(earlier):
         return None
     wave = wave_at(earlier, violating)
@@ -106,7 +113,7 @@ def continues_wave(number: int, later: Moment) -> bool:
     """Return whether the news before a moment joins the wave of the previous news, which has this ``number``."""
     branch, next_number = later.branch, later.count - 1
     record, following = branch[number], branch[next_number]
-    if later.history.own_rules or next_number - number > _MOST_BETWEEN:
+    if later.history.own_rules or next_number - number > _reach(later):
         return False
     if _is_by_user(record) or _source(number, later) != _source(next_number, later):
         return False
@@ -122,20 +129,24 @@ def only_saves(record: Record) -> bool:
     return is_write and all(because.reason is ALREADY_DURABLE for because in record.because)
 
 
-def _source(number: int, moment: Moment) -> tuple[object, ...]:
+def _source(number: int, moment: Moment) -> _Source:
     """Return a value that is equal for the events that can share a wave."""
     record = moment.branch[number]
     match record.event:
         case Wrote(failed=False) if record.cause >= 0:
             # The writes of slow disks are a wave of their own.
             source = _source(record.cause, moment)
-            return source if ends_short_write(record, moment) else (*source, "saved")
+            return (
+                source
+                if ends_short_write(record, moment)
+                else (source[0], f"writes for {source[1]}")
+            )
         case Delivered(flight=flight) | Lost(flight=flight) if flight.cause >= 0:
             request = request_of(flight, moment.branch)
             if request and request.source == flight.target:
                 return request.cause, "responses"
             return flight.cause, "requests" if request is flight else "other messages"
-    return (number,)
+    return number, "the event itself"
 
 
 def _is_by_user(record: Record) -> bool:
@@ -154,18 +165,36 @@ def _is_result(record: Record) -> bool:
     return old.log is not new.log and bool(deleted_entries(old, new))
 
 
+def _reach(moment: Moment) -> int:
+    return _MOST_BETWEEN * moment.history.settings.servers
+
+
 def _first_news(moments: Iterable[Moment]) -> Moment | None:
-    return next(filter(is_wave_news, islice(moments, _MOST_BETWEEN)), None)
+    return next(filter(is_wave_news, moments), None)
 
 
-def _earlier(moment: Moment) -> Iterator[Moment]:
-    return (moment_after(moment, count) for count in reversed(range(1, moment.count)))
+def _adjacent_news(source: _Source, moment: Moment, numbers: range) -> Moment | None:
+    """Return the first news among these events, if it has this source. Sources are faster to find than news."""
+    passed: list[int] = []
+    for number in numbers[: _reach(moment)]:
+        passed.append(number)
+        if _source(number, moment) == source:
+            if news := _first_news(_after(moment, passed)):
+                return news if news.count == number + 1 else None
+            passed = []
+    return None
 
 
-def _later(moment: Moment, until: int) -> Iterator[Moment]:
-    return (moment_after(moment, count) for count in range(moment.count + 1, until + 1))
+def _earlier(moment: Moment, since: int = 0) -> range:
+    return range(since, moment.count - 1)[::-1]
 
 
-def _unsimulated(moment: Moment) -> Iterator[Moment]:
+def _after(moment: Moment, numbers: Iterable[int]) -> Iterator[Moment]:
+    return (moment_after(moment, number + 1) for number in numbers)
+
+
+def _ahead(moment: Moment) -> Iterator[Moment]:
+    end = len(moment.branch)
+    yield from _after(moment, range(moment.count, end))
     if not moment.history.is_recording:
-        yield from moments_ahead(moment_after(moment, len(moment.branch)))
+        yield from moments_ahead(moment_after(moment, end))

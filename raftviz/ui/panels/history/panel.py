@@ -12,6 +12,7 @@ from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
 from raftviz.core.explain.chronicle_lines import ChronicleLine
 from raftviz.core.explain.hidden_ideas import shown_chronicle
 from raftviz.core.explain.outcomes import explained_count
+from raftviz.core.explain.point import StagePoint
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import shape_of
@@ -21,7 +22,7 @@ from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave, wave_at
-from raftviz.core.sim.history import Branch
+from raftviz.core.sim.history import Branch, Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -74,6 +75,8 @@ class HistoryView(View):
         self._told: list[ChronicleLine] | None = None
         """The lines from which the rows were made."""
         self._rows: list[Row] = []
+        self._marked: tuple[object, list[Row], int] | None = None
+        """The last result of ``_marked_rows``, after all that it depends on."""
         self._moves: list[Row] = []
         self._marks: list[Row] = []
         self._listed: tuple[object, ...] = ()
@@ -109,6 +112,9 @@ class HistoryView(View):
         )
         column_layout(self, *parts, margins=(14, 10, 6, 6), spacing=4)
         self.setFocusProxy(self.list)
+        self._connect(context)
+
+    def _connect(self, context: AppContext) -> None:
         self._controller.playback_changed.connect(self._follow_playback)
         self._controller.selection_changed.connect(self._share_column)
         self._controller.explained_moment_changed.connect(self._explain_rule)
@@ -265,6 +271,19 @@ class HistoryView(View):
         violations = session.checker.violations_at(session.branch, until)
         return wave_at(moment, {violation.event for violation in violations}, until)
 
+    def _marked_rows(self, point: StagePoint, told: Moment) -> tuple[list[Row], int]:
+        """Return the rows with a line for the caption, and the count that marks this line."""
+        session, rows = self._controller.session, self._rows
+        basis = rows, point, session.count
+        if self._marked is None or self._marked[0] != basis:
+            wave = self._wave(told.count - 1)
+            if (marked := line_of(rows, told.count - 1, wave)) >= 0:
+                self._marked = basis, rows, rows[marked].number + 1
+            else:
+                shown = wave if wave and wave.end.count <= session.count else session.wave_of(told)
+                self._marked = basis, with_news(rows, point, shown), told.count
+        return self._marked[1:]
+
     def _show_rows(self) -> None:
         """Show the rows, with the explanation below the line of its event, or where this line would be."""
         session = self._controller.session
@@ -272,10 +291,7 @@ class HistoryView(View):
         point = self._caption.point if session.tells_news and not session.playback.playing else None
         told = point.explained if point and self._told is not None else None
         if point and told and told.branch is session.branch and told.count <= count:
-            if (marked := line_of(rows, told.count - 1, self._wave(told.count - 1))) >= 0:
-                count = rows[marked].number + 1
-            else:
-                rows, count = with_news(rows, point, session.wave_of(told)), told.count
+            rows, count = self._marked_rows(point, told)
         if self.explanation.label.accessibleName():
             page = self.explanation.page
             number = count - 1 if page is None else page.event
