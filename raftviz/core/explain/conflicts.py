@@ -374,8 +374,10 @@ class _Conflict:
             values = self._sellers(earlier, wrong)
             if wrong.entry:  # Alone, the first sale would look like the faulty one.
                 tiles |= self._one_copy(wrong.entry)
+        if earlier and not self.moment.history.settings.options.blank.is_read(earlier.command.text):
+            earlier = earlier.broken  # An earlier read was correct, so it stays whole.
         return Harm(
-            (earlier.broken, wrong.broken) if earlier else (wrong.broken,),
+            (earlier, wrong.broken) if earlier else (wrong.broken,),
             tiles,
             servers=violation.servers,
             values=values,

@@ -225,3 +225,18 @@ def test_read_asks_for_a_server_if_none_is_selected(person: Person) -> None:
     branch = person.session.branch
     request = branch[next(branch.act_numbers(0, len(branch)))].event.act
     assert (request.command, request.target) == ("get", 2)
+
+
+@pytest.mark.long
+def test_the_result_leads_back_to_a_mistake_in_the_last_step(person: Person, tmp_path: Path):
+    view_of(person, file_with(tmp_path, CRASH + PREDICTION))
+    lessons, panel = person.window.lessons, person.window.panels["lessons"].view
+    person.window.controller.select(PickedServer(1))
+    person.press("K")
+    lessons.steps.next()
+    give_answer(panel, "Yes")
+    while not lessons.run.current.is_done:
+        person.wait(5)
+    panel.buttons.on.click()
+    panel._page.widget().findChild(QPushButton, "back-to-step").click()
+    assert (lessons.run.number, lessons.is_closing) == (1, False)

@@ -139,7 +139,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
     if secrecy.hides_clients:
         return state(is_idle=True)
     own = [receipt for receipt in harm.receipts if receipt.command.client == client.id]
-    if broken := [receipt for receipt in own if receipt.is_broken or not receipt.passenger]:
+    if broken := [receipt for receipt in own if receipt.is_broken]:
         texts = [
             _got(moment, client.id, receipt.command.text, receipt.result) for receipt in broken
         ]

@@ -109,6 +109,8 @@ def _has_tally(moment: Moment, host: Host, count: QuorumCount) -> bool:
     secrecy = moment.secrecy
     if secrecy.viewpoint and secrecy.viewpoint.decision != READ and count.what is Counted.READ:
         return False
+    if secrecy.viewpoint and not secrecy.viewpoint.decision and count.what is Counted.COPIES:
+        return False  # Its label names an entry, which can be the answer to an author's question.
     needs_others = count.voters != (host.id,) and any(group.needed for group in count.groups)
     has_slots = count.is_plain or _counts_repeats(moment, host, count)
     return has_slots and needs_others and secrecy.shows(_DETAILS[count.what])

@@ -89,6 +89,8 @@ class FixedTimeline:
             picture,
             arrows=_lost_at_obstacle(index, picture),
             marks=tuple(marks),
+            # The rest of a winner's timer would look as if a leader had an election timer.
+            timers=tuple(attrs.evolve(timer, spare_us=0) for timer in picture.timers),
             ticks=ticks(scale, 84 * style.unit, axis),
         )
         pills, words = placed_labels(index, picture, style, (), describe=_told_action)

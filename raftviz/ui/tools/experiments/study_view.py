@@ -174,5 +174,5 @@ def timeline_key(study: SliderStudy) -> str:
     key = "Slanted lines are messages, and green dots are tickets."
     if study.is_about_elections:
         key += " Most heartbeats, entries, refusals and retries are not drawn."
-    bars = "Gray bars are the timers of an election, pale after a win. Striped bars are candidates, and colored bars leaders."
+    bars = "Gray bars are timers until a leader is known, striped bars candidates, and colored bars leaders."
     return f"{key} {bars}" if study.shows_timers else key

@@ -110,3 +110,11 @@ def test_a_torn_ticket_stands_among_the_others_although_commits_are_hidden():
     run.solve(run.current.step)
     state = stage_state(run.session.moment, run.session.violations)
     assert [ticket.passenger for ticket in logs_table(state, NO_SUBJECT).receipts] == ["Ann", "Bob"]
+
+
+def test_only_the_stale_one_of_two_reads_is_red():
+    reads = "request get to S1 from C2; request get to S3 from C3"
+    session = board(f"{SOLD}; {reads}", f"{SEATS} reads=local")
+    state = stage_state(session.moment, session.violations)
+    assert [receipt.result for receipt in state.harm.receipts if receipt.is_broken] == ["0"]
+    assert [client.name for client in state.clients if client.is_broken] == ["C3"]

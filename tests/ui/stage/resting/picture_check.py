@@ -184,7 +184,7 @@ def _harmed_clients(state):
     latest = {receipt.command.client: receipt for receipt in receipts if harm}
     decided = waiting | {receipt.command.client for receipt in harm.receipts}
     torn = [r for r in latest.values() if r.passenger and r.command.client not in decided]
-    return {r.command.client for r in (*harm.receipts, *torn) if r.is_broken or not r.passenger}
+    return {r.command.client for r in (*harm.receipts, *torn) if r.is_broken}
 
 
 def _red_in_ring(seen):

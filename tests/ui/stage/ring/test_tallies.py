@@ -233,3 +233,8 @@ def test_the_tokens_of_rivals_keep_clear_of_all_tallies(start):
 def test_a_click_on_a_tally_selects_its_server():
     ring = ring_at(now(run_of(ASKS)))
     assert ring.at(*ring.tallies[0].box.at(0.5, 0.5)) == PickedServer(1)
+
+
+def test_no_tally_names_an_entry_while_an_author_asks_a_leader():
+    secrecy = Secrecy(given=frozenset({"commits"})).seen_from(Viewpoint(1, -1))
+    assert words_after(WROTE, secrecy=secrecy) == []

@@ -152,3 +152,7 @@ def test_a_story_about_elections_draws_only_the_election_and_the_wait(monkeypatc
 @pytest.mark.parametrize("line", ["measure messages", "slider heartbeat 50ms 100ms"])
 def test_a_story_that_counts_or_varies_heartbeats_draws_them(monkeypatch, line) -> None:
     assert Kind.HEARTBEAT in drawn_kinds(monkeypatch, line)
+
+
+def test_no_timer_continues_below_a_leader() -> None:
+    assert len(figures(four_writes(timers=True))) == len(figures(four_writes()))

@@ -55,6 +55,5 @@ class RecapCard(StepCard):
         title = run.lesson.steps[number].title
         row = row_layout(None, (text_label(f"Mistake in “{title}”"), 1), spacing=8)
         self.add(row)
-        if number != run.number:
-            back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
-            row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)
+        back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
+        row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)
