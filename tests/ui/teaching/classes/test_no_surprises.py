@@ -22,6 +22,7 @@ from raftviz.ui.stage.caption.widget import _Sentence
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.share import figure_painter
@@ -193,6 +194,15 @@ def test_the_caption_has_its_usual_size_after_a_talk(person: Person) -> None:
     assert sentence.usual_font().pointSizeF() == pytest.approx(before, abs=0.01)
 
 
+def has_playback_to_skip(person: Person) -> bool:
+    """A decision can have all its events in its first instant. Then PgDown plays the next move."""
+    session = person.session
+    is_shown = (
+        isinstance(session, ContinuationSession) and session.scene == 0 and session.has_shown(0)
+    )
+    return session.is_time_moving and not is_shown
+
+
 def test_with_two_screens_only_the_teacher_is_asked_to_end(person: Person) -> None:
     present(person, "figure-8", 0)
     presenter = person.window.presenter
@@ -329,7 +339,7 @@ class TestIncludedPlans:
             before = projected(person), text[1]  # The size of the stage can change the caption.
             click_remote(person, "PgDown")
             finish_search(show)
-            if person.session.is_time_moving:
+            if has_playback_to_skip(person):
                 click_remote(person, "PgDown")
         assert show.is_at_end
         slides = [show.cache.get(slide.content) for slide in show.slides]
