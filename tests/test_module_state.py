@@ -22,6 +22,7 @@ ALLOWED = {
 WITHOUT_RECORDINGS = (
     "core/explain/decision_text.py",
     "core/explain/moves/story_text.py",
+    "core/explain/moves/story_voice.py",
     "tools/consequences/",
     *(
         "core/sim/",

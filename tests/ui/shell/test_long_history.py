@@ -18,10 +18,13 @@ from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
 
-AT_ONCE = 400
+AT_ONCE = 100
 """The number of events that each panel reads at once in these tests."""
 
-MOST_IN_A_TURN = 8 * AT_ONCE
+FOR_WAVES = 1_600
+"""The reads for telling the few waves of this history. They do not grow with its quiet part."""
+
+MOST_IN_A_TURN = 8 * AT_ONCE + FOR_WAVES
 """The window can show several panels, and each panel can also read the events around the displayed
 time.
 """
@@ -63,7 +66,7 @@ class EventCounter:
 def session() -> Session:
     """A recording in which nothing important happens after the first election."""
     session = Session.of_settings(Settings(seed=4))
-    session.advance_to(ms(80_000), most=40_000)
+    session.advance_to(ms(60_000), most=30_000)
     assert len(session.branch) > 4 * MOST_IN_A_TURN
     session.history.recording = Recording({}, frozenset(), complete=True)
     return session

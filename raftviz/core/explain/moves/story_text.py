@@ -197,7 +197,7 @@ class _StoryTeller:
             if because.reason in _BY_REASON:
                 yield voice.clause(record.part, *_BY_REASON[because.reason])
             elif because.reason is APPEND_CONFIGURATION:
-                members, host = because.values["members"], record.after
+                members, host = because.format("{members}"), record.after
                 if voice.you and isinstance(host, Host) and (new := host.server.log.configuration):
                     members = voice.names(new.voters)
                 yield voice.clause(record.part, "decide", f"that the cluster consists of {members}")

@@ -179,7 +179,7 @@ class PageExport:
         for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
                 stories[at] = yield from wrong_decisions(
-                    self._pictures, _session(run), passage, run.secrecy.details
+                    self._pictures, _session(run), passage, run.secrecy.shown_details
                 )
         return {
             "title": run.title,

@@ -198,7 +198,7 @@ def has_playback_to_skip(person: Person) -> bool:
     """A decision can have all its events in its first instant. Then PgDown plays the next move."""
     session = person.session
     is_shown = (
-        isinstance(session, ContinuationSession) and session.scene == 0 and session.has_shown(0)
+        isinstance(session, ContinuationSession) and session.is_in_scene(0) and session.has_shown(0)
     )
     return session.is_time_moving and not is_shown
 
