@@ -343,7 +343,7 @@ class StepView {
 
   decisionReasons(part) {
     const { right, reason, because } = part.question;
-    const words = this.ownStory(part)?.words?.afterwards ?? "The picture follows Raft's answer, not yours.";
+    const words = this.ownStory(part)?.words?.resumed ?? "The picture follows Raft's answer, not yours.";
     const note = !right.includes(this.answerTo(part)) && element("p", words);
     return [note, element("p.reason", reason), prose(because)];
   }

@@ -625,9 +625,9 @@
     const given = isCode ? "the marked code" : words(answer);
     const card = (...parts) => element("div.question", element("p.answered", question), ...parts);
     const story = stories[answer];
-    if (!isRevealed) return card(answerLine(given), element("p.muted", story?.words.afterwards ?? "Watch the run. The correct answer will appear here."));
+    if (!isRevealed) return card(answerLine(given), element("p.muted", story?.words.resumed ?? "Watch the run. The correct answer will appear here."));
     const verdict = (line, ...reasons) => card(element("div.verdict", line, element("div.explanation", ...reasons, prose(because))));
-    if (story) return verdict(mistakeLine(story.words.judged, story), element("p", story.words.afterwards));
+    if (story) return verdict(mistakeLine(story.words.judged, story), element("p", story.words.resumed));
     if (correct === null) return verdict(answerLine(given), element("p", "None of the answers is correct in this run."));
     const line = isCode ? codeVerdict(answer === correct) : answerLine(given, answer === correct);
     if (answer === correct) return verdict(line);

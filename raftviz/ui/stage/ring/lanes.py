@@ -189,6 +189,9 @@ def _detour(ring: RingLayout, client: Box, server: int) -> _Route:
     for effort, part, apex, port in _DETOURS:
         if effort >= least:
             break
+        distance = dist(plan.anchor(-1, port), plan.center(server))
+        if distance < min(length, plan.radius + 2.5 * token_font(plan)):
+            continue  # From this port, the lane would be too short for a token.
         route, cost = _Route(part * length, apex, port), effort
         for side in (1, -1):
             points = _arc(plan, -1, server, route, side).points(16)

@@ -61,7 +61,7 @@ def wrong_decision(
         "skip": SKIP,
         "compare": SAME_BAD_LUCK if story.has_bad_luck else BOTH_ENDINGS,
         "goOn": CONTINUE_WITH_RAFT,
-        "afterwards": _WITHOUT_BAD_LUCK if story.has_bad_luck else _GOES_ON,
+        "resumed": _WITHOUT_BAD_LUCK if story.has_bad_luck else _GOES_ON,
     }
     played = yield from story_pictures(pictures, story)
     return {**played, "words": words, "isUnsafe": decision.is_unsafe(answer)}

@@ -195,11 +195,10 @@ def test_the_caption_has_its_usual_size_after_a_talk(person: Person) -> None:
 
 
 def has_playback_to_skip(person: Person) -> bool:
-    """A decision can have all its events in its first instant. Then PgDown plays the next move."""
+    """A move can have all its events in its first instant. Then PgDown plays the next move."""
     session = person.session
-    is_shown = (
-        isinstance(session, ContinuationSession) and session.is_in_scene(0) and session.has_shown(0)
-    )
+    scenes = range(len(session.texts)) if isinstance(session, ContinuationSession) else ()
+    is_shown = any(session.is_in_scene(scene) and session.has_shown(scene) for scene in scenes)
     return session.is_time_moving and not is_shown
 
 
