@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from html import escape
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from raftviz.teaching.lessons.model.blocks import Prose
@@ -15,6 +16,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard, explanation_label
+from raftviz.ui.teaching.lessons.cards.newest_lines import NewestLines
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _EMPTY_LINE = re.compile(r"\n\s*\n")
@@ -43,13 +45,16 @@ class WrongRuleCard(StepCard):
 class MovesCard(StepCard):
     """Lists the moves up to the displayed time."""
 
+    changed = Signal()
+
     def __init__(self, run: LessonRun, controller: SessionController) -> None:
         super().__init__("")
         self.setAccessibleName("Your moves")
         self.remove_box()
         self._run, self.lines = run, text_label(tone="muted")
         self.lines.setProperty(UNSPOKEN, "true")  # The stage announces each move.
-        self.add(self.lines)
+        self.area = NewestLines(self.lines, self.accessibleName())
+        self.add(self.area)
         controller.state_changed.connect(self.refresh)
         self.refresh()
 
@@ -57,8 +62,17 @@ class MovesCard(StepCard):
         """Follow the session."""
         lines = move_lines(self._run.observer.count_actions(), self._run.session.moment)
         rows = "".join(
-            f'<tr><td align="right">{number or ""}&nbsp;&nbsp;</td><td>{escape(text)}</td></tr>'
+            f'<tr><td align="right">{number}&nbsp;&nbsp;</td><td>{escape(text)}</td></tr>'
             for number, text in lines
         )
+        before = self.lines.text()
         set_html(self.lines, f'<table cellspacing="2">{rows}</table>')
-        self.lines.setVisible(bool(rows))
+        if self.lines.text() != before:
+            self.area.setVisible(bool(rows))
+            self.area.show_end()
+            self.changed.emit()
+
+    def fit(self, height: int) -> None:
+        """Scroll the earlier moves away if the whole list needs more than this height."""
+        margins = self.column.contentsMargins()
+        self.area.limit_height(height - margins.top() - margins.bottom())
