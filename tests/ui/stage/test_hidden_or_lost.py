@@ -90,6 +90,13 @@ def test_the_key_has_the_fills_of_real_tiles():
     assert [first_figure(piece).fill for piece in key] == [LIGHT.term(1).solid, LIGHT.term(1).fill]
 
 
+def test_the_key_shows_that_a_solid_tile_can_have_several_colors():
+    known, _ = (piece for piece in pieces_of(board(COMMITTED), TileLook) if piece.look.is_sample)
+    drawing = tile(known.box, known.look, LIGHT, QtTypeface(""))
+    fills = {part.fill for part in drawing if isinstance(part, Figure)}
+    assert fills >= {LIGHT.term(1).solid, LIGHT.term(2).solid}
+
+
 @pytest.mark.parametrize("term", range(1, 7))
 def test_a_pale_tile_is_nearly_as_dark_as_its_card_in_the_dark_theme(term):
     area, *_ = tile(Box(0, 0, 50, 40), TileLook(term, commit="open"), DARK, QtTypeface(""))

@@ -55,7 +55,7 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     shorter: tuple[str, ...] = ()
     """The texts that replace the text of a change of the members if the tile is too narrow."""
     is_sample: bool = False
-    """Whether the tile stands in the key. It has a term's color, because receipts and values are gray."""
+    """Whether the tile stands in the key. It is drawn for two terms, so that only its fill has a meaning."""
 
 
 def tile_text(entry: Entry) -> str:
@@ -112,8 +112,12 @@ def fill_and_ink(term: int, commit: Commitment, theme: Theme) -> tuple[str, str]
 
 def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw an entry in the colors of its term. It is hatched while it is not on disk."""
-    term = 1 if look.is_sample else look.term
-    colors, (fill, ink) = theme.term(term), fill_and_ink(term, look.commit, theme)
+    if look.is_sample:
+        first = box.grown(0, -box.h / 7)._replace(w=box.w / 2)
+        for term, place in enumerate((first, first.moved(first.w, 0)), 1):
+            yield from tile(place, replace(look, term=term, is_sample=False), theme, typeface)
+        return
+    colors, (fill, ink) = theme.term(look.term), fill_and_ink(look.term, look.commit, theme)
     line, width = colors.line, theme.stroke
     if look.commit == "hidden" and not look.is_struck:
         width *= 2

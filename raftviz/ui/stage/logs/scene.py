@@ -62,7 +62,7 @@ _SMALLEST_KEY_PX = 14
 _LONG_KEY = 54
 """From this width on, in multiples of the text size, the arrow of the moves has its long explanation."""
 
-_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
+_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.6, HeartbeatLook: 0.7}
 
 
 class SceneRow(msgspec.Struct, frozen=True, gc=False):
