@@ -67,9 +67,9 @@ class TermSpan:
     had_leader: bool
 
     def colored_term(self, moment: Moment) -> int:
-        """Return the term whose color the span has, or 0 if the user may know that no server leads."""
+        """Return the term whose color the span has, or 0 if it is known that no server leads."""
         recording = moment.history.recording
-        is_known = moment.secrecy.shows_leader_names and (recording is None or recording.complete)
+        is_known = recording is None or recording.complete
         return 0 if is_known and not self.leaders else self.term
 
     def wordings(self, moment: Moment) -> tuple[str, ...]:
@@ -78,13 +78,13 @@ class TermSpan:
             return ()
         if self.leaders:
             names = moment.naming.names(self.leaders)
-            if len(self.leaders) > 1:
-                return (f"{names} lead term {self.term}",)
-            return f"{names} leads term {self.term}", names
+            verb = "lead" if len(self.leaders) > 1 else "leads"
+            return f"{names} {verb} term {self.term}", names
+        term = f"term {self.term}"
         # A recording can lack the event in which a server won.
         if moment.history.is_recording:
-            return (f"term {self.term}",)
-        return (f"term {self.term}: {'leader gone' if self.had_leader else 'election'}",)
+            return (term,)
+        return f"{term}: {'leader gone' if self.had_leader else 'election'}", term
 
 
 class TermIndex(BranchIndex):

@@ -48,6 +48,9 @@ _MARGIN, _MARK, _TRACK = 6.0, 4.5, 18.0
 _WIDEST_NAME = 110.0
 """The width in pixels at the normal text size above which the name of a bookmark is shortened."""
 
+_NEWEST_PART = 60.0
+"""The least width of the newest part, in pixels at the normal text size. It may have only just begun."""
+
 _SHORTEST_US = 100_000
 """The least time that the slider spans."""
 
@@ -152,13 +155,22 @@ class TimeSlider(QWidget):
 
     # Positions
 
+    @property
+    def _spare_width(self) -> float:
+        """The room after the last position, into which the newest part can extend."""
+        return min(_NEWEST_PART * word_scale(), self.width() / 4)
+
+    @property
+    def _scale_width(self) -> float:
+        return self.width() - 2 * _MARGIN * word_scale() - self._spare_width
+
     def _distance(self, position: float) -> float:
         return position if self._move_ends else self._scale.distance(position, self._head)
 
     def _position_at(self, x: float) -> int:
         """Return the known position that is nearest to a place."""
         margin = _MARGIN * word_scale()
-        distance = max(0.0, x - margin) / (self.width() - 2 * margin) * self._length
+        distance = max(0.0, x - margin) / self._scale_width * self._length
         position = distance if self._move_ends else self._scale.time_us(distance, self._head)
         return min(round(position), self._head)
 
@@ -166,7 +178,7 @@ class TimeSlider(QWidget):
         """Return the place of a position, in pixels."""
         margin = _MARGIN * word_scale()
         share = self._distance(position) / max(1, self._length)
-        return margin + share * (self.width() - 2 * margin)
+        return margin + share * self._scale_width
 
     def _x_after(self, count: int) -> float:
         """Return the place of the state after a number of events, in pixels."""
@@ -177,14 +189,17 @@ class TimeSlider(QWidget):
     def parts(self) -> list[tuple[float, float, int, tuple[str, ...]]]:
         """Return both ends, the term of the color and the wordings of each part. The term 0 is gray."""
         secrecy, spans, head = self._moment.secrecy, self._spans, self.x_of(self._head)
-        if secrecy.hides_cluster or not secrecy.shows_terms or not spans:
+        if self._move_ends:  # The clock may have run on after the last move.
+            spans = spans[: bisect_right(spans, self._move_ends[-1], key=lambda span: span.count)]
+        if secrecy.hides_cluster or not (spans and secrecy.shows_terms and secrecy.shows("roles")):
             return [(self.x_of(self._begin), head, 0, ())]
         parts, left = [], self.x_of(self._begin)
-        while left < head:
+        end = max(head, self._x_after(spans[-1].count) + self._spare_width)
+        while left < end:
             # Skip the spans that are too narrow to see, because a run can have thousands of terms.
             following = bisect_right(spans, left + 1, key=lambda span: self._x_after(span.count))
             span = spans[max(0, following - 1)]
-            right = self._x_after(spans[following].count) if following < len(spans) else head
+            right = self._x_after(spans[following].count) if following < len(spans) else end
             parts.append(
                 (left, right, span.colored_term(self._moment), span.wordings(self._moment))
             )

@@ -66,6 +66,27 @@ def test_only_a_part_with_a_leader_has_the_color_of_its_term(slider: TimeSlider)
     assert [term for _, _, term, _ in slider.parts()] == [0, 0, 1, 0, 0, 2]
 
 
+def test_an_open_question_keeps_the_parts_without_a_leader_gray(
+    slider: TimeSlider, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hide(slider, OPEN_QUESTION, monkeypatch)
+    assert [term for _, _, term, _ in slider.parts()] == [0, 0, 1, 0, 0, 2]
+
+
+def test_no_color_reveals_a_leader_while_roles_are_hidden(
+    slider: TimeSlider, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hide(slider, OPEN_QUESTION.without(frozenset({"roles"})), monkeypatch)
+    assert [part[2:] for part in slider.parts()] == [(0, ())]
+
+
+def test_the_part_that_the_last_event_has_begun_is_visible(shared_window: SharedWindow) -> None:
+    slider = shared_window.open(board(f"{COMMITTED}; crash S1")).window.play_bar.slider
+    left, right, _, wordings = slider.parts()[-1]
+    assert wordings[0] == "term 1: leader gone"
+    assert left + 20 < right <= slider.width()
+
+
 def test_an_isolated_candidate_does_not_replace_the_leader(
     person: Person, slider: TimeSlider
 ) -> None:
