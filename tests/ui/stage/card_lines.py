@@ -194,6 +194,7 @@ def _leader_counts(host, members, moment, named):
         if brief := _beside_tally(host, heard | {host.id}, members, named, "still leader?"):
             yield f"a read {brief}"
         elif need:
+            names = "" if names == f"S{host.id}" else names
             yield f"a read waits: leadership {_confirmed(names)}{need}"
     waiting = [entry for entry in server.log if entry.index > server.commit_index]
     if own := [entry.index for entry in waiting if entry.term == server.current_term]:

@@ -264,7 +264,7 @@ def test_a_read_that_waits_marks_its_read_index():
 
 def test_the_whiteboard_says_what_a_read_waits_for():
     note = after(*READING).rows[0].note
-    assert note.lines == ("a read waits: leadership confirmed by S1 · needs 2 more",)
+    assert note.lines == ("a read waits: leadership not confirmed yet · needs 2 more",)
 
 
 def test_an_open_question_hides_the_read_index():

@@ -273,13 +273,13 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
 @pytest.mark.parametrize(
     ("before", "server", "lines"),
     [
-        ((), 1, ["a read waits: leadership confirmed by S1 · needs 1 more"]),
+        ((), 1, ["a read waits: leadership not confirmed yet · needs 1 more"]),
         ((), 2, ["waits for a read index"]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
             1,
-            ["a read waits: leadership confirmed by S1 · needs 1 more", "waits to apply #2"],
+            ["a read waits: leadership not confirmed yet · needs 1 more", "waits to apply #2"],
         ),
     ],
 )

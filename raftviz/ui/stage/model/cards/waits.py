@@ -24,6 +24,7 @@ READ_WAITS = "a read waits"
 AWAITS_READ_INDEX = "waits for a read index"
 AWAITS_APPLY = "waits to apply #{}"
 AWAITS_RESEND = "waits to resend to {}"
+_UNCONFIRMED = "not confirmed yet"
 
 
 class NotePart(str):
@@ -142,7 +143,9 @@ def _read_words(state: StageState, server: Server, count: QuorumCount | None) ->
         and isinstance(read, PendingRead)
         and (any(count.missing) or server.last_applied >= read.index)
     ):
-        confirmed = _confirmed(state, count)
+        # A leader counts itself, but this alone says nothing about its leadership.
+        is_alone = count.agreed == (server.id,) and not count.is_reached
+        confirmed = _UNCONFIRMED if is_alone else _confirmed(state, count)
         texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
         if state.has_brief_notes:  # The class may vote next on whether the read waits.
             texts = f"leadership {confirmed}", "checks that it leads", "leader check"
@@ -316,7 +319,7 @@ def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = 
 
 
 def _confirmed(state: StageState, count: QuorumCount) -> str:
-    return f"confirmed by {_names(state, count.agreed)}" if count.agreed else "not confirmed yet"
+    return f"confirmed by {_names(state, count.agreed)}" if count.agreed else _UNCONFIRMED
 
 
 def _names(state: StageState, servers: Sequence[int]) -> str:
