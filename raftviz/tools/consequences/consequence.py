@@ -11,7 +11,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.decisions import answering
 from raftviz.core.sim.actions.moves import Whiteboard, whiteboard_obstacle
 from raftviz.core.sim.actions.variants import EnableVariant
-from raftviz.core.sim.decisions.decision import DELETE, LEAD, SAVE, STEP_DOWN, OpenDecision
+from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.caution import Caution
@@ -188,8 +188,6 @@ class _Teller:
         if self._decision.name in (LEAD, STEP_DOWN):
             decided = self.after(self._decision.right).world
             kept += result_text.of_later_role(self._decision.server.id, decided, rafts.world)
-        if self._decision.name == SAVE:
-            kept += result_text.of_unsent_response(self._decision, self._start.world, rafts.world)
         return self._consequence("harm", harmed, rafts, (yours, kept))
 
     def of_no_effect(self, decided: Future, by_raft: Future, yours: str, rafts: str) -> Consequence:

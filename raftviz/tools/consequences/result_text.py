@@ -8,7 +8,7 @@ from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
@@ -98,20 +98,6 @@ def of_later_role(me: int, decided: World, end: World) -> str:
     """Return a further sentence if the last picture shows another role than the one that Raft has chosen."""
     chosen, last = (role_name(world.hosts[me].server) for world in (decided, end))
     return f" You became a {last} only later." if end.hosts[me].is_up and last != chosen else ""
-
-
-def of_unsent_response(decision: OpenDecision, start: World, end: World) -> str:
-    """Return a further sentence if a crash has come before the response that waited for the disk."""
-    me, sender = decision.server.id, decision.flight.source
-    for record in end.branch.records(start.moment.count):
-        if record.part != me:
-            continue
-        if any(flight.target == sender for flight in record.flights):
-            break
-        if isinstance(record.after, Host) and record.after.status is CRASHED:
-            name = StoryVoice(me).name(sender)
-            return f" You crashed before responding, so {name} did not count on you."
-    return ""
 
 
 def _of_loss(entry: Entry, *, is_kept: bool) -> tuple[str, str]:

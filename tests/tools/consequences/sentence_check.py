@@ -595,23 +595,6 @@ def changes_only_the_term(run):
     return new.current_term > old.current_term and new.log == old.log and not new.voted_for
 
 
-@says("You crashed before responding, so <server> did not count on you")
-def crashed_in_silence(run, sender):
-    crash = next(
-        number
-        for number, record in enumerate(run.records)
-        if record.part == run.me and record.after.status is CRASHED
-    )
-    request = run.decision.flight
-    return sender == request.source and not any(
-        (flight.source, flight.target) == (run.me, sender)
-        and flight.sent_us >= request.arrives_us
-        and flight.message.term == request.message.term
-        for record in run.records[:crash]
-        for flight in record.flights
-    )
-
-
 @says("So no server without this entry can win an election|Raft still waits, because .*")
 @says("This is what Raft does|This protects the entry only while the members stay the same")
 @says("After that, the cluster recovers anyway")

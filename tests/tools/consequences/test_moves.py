@@ -135,13 +135,6 @@ def test_the_clock_runs_after_raft_s_answer_too_so_that_other_clients_are_served
     assert session.history.state_at(end.branch, end.count).hosts[1].server.commit_index == 2
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("case", ["unsaved vote", "unsaved entry"])
-def test_rafts_ending_says_why_a_lost_write_is_harmless(case):
-    *_, found = decided(*UNSAFE[case])
-    assert "You crashed before responding, so S1 did not count on you." in found.rafts.ending
-
-
 def test_a_needless_write_is_nothing_to_recover_from():
     *_, found = decided(f"{COMMITTED}; copy S1 -> S2", 2, "save", YES)
     assert found.yours.ending.endswith("during a needless disk write.")

@@ -9,6 +9,7 @@ from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.history import Moment
 from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.variants import VARIANTS
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
@@ -52,15 +53,11 @@ _CHANGES = {
 It is empty if the catalogue has only the opposite mistake.
 """
 
-_PARTS_OF_RULES = {
-    "vote_not_persisted": "Before it responds, a server saves its vote.",
-    "log_not_persisted": "Before it responds, a server saves its new entries.",
-}
-"""These changes lack only a part of Raft's sentence. The whole sentence would answer other decisions, too."""
-
 
 def _rule_of(change: str) -> str:
-    return _PARTS_OF_RULES.get(change) or raft_sentence(change)
+    """Prefer the rule that a typical bug states. A whole clause could answer other decisions, too."""
+    bug = VARIANTS.get(change)
+    return bug.paragraph("Correct") if bug else raft_sentence(change)
 
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
@@ -77,7 +74,7 @@ def change_of(decision: d.OpenDecision, answer: int) -> str:
 
 
 class MissingRule(QWidget):
-    """Raft's sentence that a change replaces. The link calls ``show`` with the change."""
+    """The rule that a change lacks. The link calls ``show`` with the change."""
 
     def __init__(self, change: str, show: Callable[[str], object]) -> None:
         super().__init__()

@@ -60,4 +60,6 @@ def test_a_decision_in_joint_consensus_names_the_old_voters():
 
 
 def test_the_rule_for_an_unsaved_vote_tells_nothing_about_the_log():
-    assert missing_rule_text("vote_not_persisted", led_by().moment).endswith("saves its vote.")
+    text = missing_rule_text("vote_not_persisted", led_by().moment)
+    assert "its vote" in text
+    assert "log" not in text
