@@ -421,22 +421,25 @@ class EffectText:
         if not (count and count.needs_majority and count.agreed[1:]) or self._is_count_doubtful:
             return self.whole
         *earlier, last = self._effect.entries
-        template = "{me} counted a <majority> ({old})"
-        if count.members.outgoing:
-            template += " of the old members and a majority ({new}) of the new ones"
-        template += " for {last}, and committed it."
+        template = "{me} counted {majorities} for {last}, and committed it."
         if earlier:
             template += " It <committed> {earlier} with it."
         if repeats := self._skipped_repeats:
             template += " It skipped {repeats} as " + ("repeats." if repeats[1:] else "a repeat.")
         return self._say(
             template,
-            old=self._names(count.groups[0].agreed),
-            new=self._names(count.groups[-1].agreed),
+            majorities=self._majorities(count),
             last=distinct_entries_words([last], last.term),
             earlier=distinct_entries_words(earlier, last.term),
             repeats=enumerated(f"#{index}" for index in repeats),
         )
+
+    def _majorities(self, count: QuorumCount) -> Phrase:
+        template = "a <majority> ({old})"
+        if count.members.outgoing:
+            template += " of the old list and a majority ({new}) of the new list"
+        old, new = count.groups[0].agreed, count.groups[-1].agreed
+        return say(template, old=self._names(old), new=self._names(new))
 
     def _committed(self) -> Phrase:
         """Say what a leader has committed, and which of these entries it has skipped as repeats."""
@@ -468,14 +471,8 @@ class EffectText:
         if self._is_count_doubtful:
             template = "It counted {last} as stored on {servers}."
             return self._say(template, last=entries_words(last), servers=self._names(count.agreed))
-        quorum = say("a <majority> ({servers}) stores", servers=self._names(count.agreed))
-        if count.members.outgoing:
-            old, new = (self._names(group.agreed) for group in count.groups)
-            quorum = say(
-                "a <majority> ({old}) of the old list and a majority ({new}) of the new list store",
-                old=old,
-                new=new,
-            )
+        verb = "store" if count.members.outgoing else "stores"
+        quorum = say("{majorities} " + verb, majorities=self._majorities(count))
         template = "It knows that {quorum} {last}[, which is from the current <term> {term}]."
         if self._effect.entries[0].index < leader.commit_index:
             template += " This commits the entries before it, too."

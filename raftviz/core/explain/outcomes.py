@@ -22,6 +22,8 @@ from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.moves.side_results import afterword
 from raftviz.core.explain.retry_text import client_retry_sentence, retry_sentence
 from raftviz.core.explain.subject import MISTAKE
+from raftviz.core.explain.waves.exchanges import announced_commit
+from raftviz.core.explain.waves.statements import joined_statements
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import link_words
@@ -322,35 +324,26 @@ def event_headline(moment: Moment) -> Headline:
         return Headline(retry, "§5.1")
     return (
         _unknown_commit(moment, record)
-        or _announced_commit(moment, record)
+        or _heartbeat_headline(moment, record)
         or headline(_with_needed_votes(moment, record), moment.naming)
     )
 
 
-def _announced_commit(moment: Moment, record: Record) -> Headline | None:
+def _heartbeat_headline(moment: Moment, record: Record) -> Headline | None:
     """If a leader sends only heartbeats, and they bring a commit to some followers, say so."""
-    if (
-        not record.has(why.SEND_HEARTBEAT)
-        or len(record.because) > 1
-        or not moment.secrecy.shows("commits")
-    ):
+    if not record.has(why.SEND_HEARTBEAT) or len(record.because) > 1:
         return None
-    hosts, indexes = hosts_at(moment), dict[int, int]()
+    hosts, statements = hosts_at(moment), []
     for flight in record.flights:
         request = flight.message
         if not isinstance(request, AppendEntriesRequest) or request.entries or flight.unknown:
             return None
-        host, index = hosts[flight.target], min(request.leader_commit, request.prev_log_index)
-        if index > host.server.commit_index and not host.unknown and matters(flight, moment):
-            indexes[host.id] = index
-    if not indexes:
+        statement = None if hosts[flight.target].unknown else announced_commit(flight, moment)
+        if statement and matters(flight, moment):
+            statements.append(statement)
+    if not statements:
         return None
-    sentence = say(
-        "{leader} sent <heartbeats>, which tell {followers} that {index:entry} is <committed>.",
-        leader=moment.naming.mention(record.part),
-        followers=moment.naming.mentions(indexes),
-        index=min(indexes.values()),
-    )
+    sentence = joined_statements(statements, moment.naming)
     return Headline(sentence.of_kind(why.SEND_HEARTBEAT.id), "§5.3")
 
 

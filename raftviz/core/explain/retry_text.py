@@ -1,11 +1,11 @@
 """The sentences with which a slide shows that a server or a client sends a request again."""
 
-from raftviz.core.explain.entry_words import entries_words
+from raftviz.core.explain.waves.exchanges import retry_statement
+from raftviz.core.explain.waves.statements import joined_statements
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.session.retries import sent_retries
 from raftviz.core.sim.clients.client import FOLLOW_HINT, RETRY, Client
 from raftviz.core.sim.history import Moment
-from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.sentences import Text, say
 
 
@@ -14,23 +14,8 @@ def retry_sentence(moment: Moment, number: int) -> Text:
     retries = sent_retries(moment.branch, number) if moment.staging.is_slide else []
     if not retries:
         return ""
-    message = retries[0].message
-    entries = message.entries if isinstance(message, AppendEntriesRequest) else ()
-    if entries:
-        template = "{me} has no confirmation from {others}, so it sends {entries} again."
-    elif isinstance(message, AppendEntriesRequest):
-        template = "{me} sends its next <heartbeat> to {others}, as it does at regular intervals."
-    elif isinstance(message, InstallSnapshotRequest):
-        template = "{me} has no confirmation from {others}, so it sends its snapshot again."
-    else:
-        template = "{me} has no response from {others}, so it sends its <vote> request again."
-    receivers = {flight.target for flight in retries if flight.message == message}
-    return say(
-        template,
-        me=moment.naming.mention(retries[0].source),
-        others=moment.naming.mentions(receivers),
-        entries=entries_words(entries),
-    )
+    alike = (flight for flight in retries if flight.message == retries[0].message)
+    return joined_statements((retry_statement(flight, moment) for flight in alike), moment.naming)
 
 
 def client_retry_sentence(move: PlayedMove) -> Text:

@@ -97,30 +97,52 @@ def sent_statements(moment: Moment) -> Iterator[WaveStatement]:
             continue
         if not (matters(flight, moment) or is_repeated(flight, moment.branch)):
             continue
-        values: dict[str, object] = {"me": moment.naming.mention(flight.source)}
-        if isinstance(request, InstallSnapshotRequest):
-            template = "{me} sent {who} its snapshot, which has replaced the needed entries"
-        elif request.entries:
-            template = "{me} sent {entries} to {who}"
-            values["entries"] = distinct_entries_words(request.entries, request.term)
-        elif index := _announced_commit(flight, request, moment):
-            template = "{me} sent <heartbeats>, which tell {who} that {index:entry} is <committed>"
-            values["index"] = index
-        else:
-            template = "{me} sent a <heartbeat> to {who}"
         if record.has(why.SEND_HEARTBEAT) and _was_sent_before(flight, moment):
+            yield retry_statement(flight, moment)
+        elif isinstance(request, InstallSnapshotRequest):
+            template = "{me} sent {who} its snapshot, which has replaced the needed entries"
+            yield _sent(template, flight, moment)
+        elif request.entries:
+            yield _sent("{me} sent {entries} to {who}", flight, moment)
+        else:
+            announcement = announced_commit(flight, moment)
+            yield announcement or _sent("{me} sent a <heartbeat> to {who}", flight, moment)
+
+
+def retry_statement(flight: Flight, moment: Moment) -> WaveStatement:
+    """Return the clause for a request that repeats an earlier one."""
+    match flight.message:
+        case AppendEntriesRequest(entries=()):
+            template = "{me} sent its next <heartbeat> to {who}, as it does at regular intervals"
+        case AppendEntriesRequest():
             template = "{me} had no confirmation from {who}, so it sent {entries} again"
-            values.setdefault("entries", "its snapshot")
-        yield WaveStatement(flight.target, template, values)
+        case InstallSnapshotRequest():
+            template = "{me} had no confirmation from {who}, so it sent its snapshot again"
+        case _:
+            template = "{me} had no response from {who}, so it sent its <vote> request again"
+    return _sent(template, flight, moment)
 
 
-def _announced_commit(flight: Flight, request: AppendEntriesRequest, moment: Moment) -> int:
-    """Return the commit index of which the receiver of a heartbeat will learn, or 0."""
+def announced_commit(flight: Flight, moment: Moment) -> WaveStatement | None:
+    """Return the clause for a heartbeat, if its receiver will learn of a commit."""
+    request = flight.message
+    assert isinstance(request, AppendEntriesRequest)
     follower = moment.history.host_at(moment.branch, flight.target, moment.count).server
     index = min(request.leader_commit, request.prev_log_index)
     matches = follower.log.term_at(request.prev_log_index) == request.prev_log_term
     is_new = matches and request.term >= follower.current_term and index > follower.commit_index
-    return index if is_new and moment.secrecy.shows("commits") else 0
+    if not (is_new and moment.secrecy.shows("commits")):
+        return None
+    template = "{me} sent <heartbeats>, which tell {who} that {index:entry} is <committed>"
+    return _sent(template, flight, moment, index=index)
+
+
+def _sent(template: str, flight: Flight, moment: Moment, **values: object) -> WaveStatement:
+    request = flight.message
+    values["me"] = moment.naming.mention(flight.source)
+    if isinstance(request, AppendEntriesRequest) and request.entries:
+        values["entries"] = distinct_entries_words(request.entries, request.term)
+    return WaveStatement(flight.target, template, values)
 
 
 def _was_sent_before(flight: Flight, moment: Moment) -> bool:
