@@ -494,7 +494,7 @@ class SessionController(SessionSelector):
             self.branch_opened.emit()
         else:
             self.show_status("")
-        if self.session.is_on_whiteboard:
+        if self.session.is_on_whiteboard and not refusal:
             self._play_move()
         if not record.event.note:
             self.acted.emit()
