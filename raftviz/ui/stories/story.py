@@ -37,6 +37,8 @@ class SideStory:
     """On a slide, the sentence of a stop between the last move and the endings."""
     explanation: str = ""
     """On a slide, the text below both endings."""
+    numbers: tuple[str, ...] = ()
+    """The number beside each sentence, unless the sentences are simply counted."""
 
     @property
     def moves(self) -> int:

@@ -11,7 +11,7 @@ from raftviz.core.explain.event_text import flight_words
 from raftviz.core.session.moves import PlayedMove, rests
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
-from raftviz.core.sim.actions.targets import resolve
+from raftviz.core.sim.actions.targets import leader_of, resolve
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Moment, State
@@ -58,7 +58,7 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
     if isinstance(move, acts.Request) and (client := branch[number].part) < 0:
         move = attrs.evolve(move, client=-client)
         if (passenger := passenger_of(move.command)) and client not in naming.clients:
-            server = naming.mention(resolve(before, move.target or "leader"))
+            server = _receiver(move, before, naming)
             return say(
                 "A <client> books for {who} at {server}", who=for_display(passenger), server=server
             )
@@ -76,7 +76,7 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
         title, mishap = _exchange(move, before, played, naming), move.reach.mishap
         return say("{title}, but {clause}", title=title, clause=mishap.clause) if mishap else title
     if isinstance(move, acts.Request):
-        server = naming.mention(resolve(before, move.target or "leader"))
+        server = _receiver(move, before, naming)
         if passenger := passenger_of(move.command):
             who = naming.clients.get(-(move.client or 0)) or for_display(passenger)
             whose = "" if is_named_after(who, passenger) else f" for {for_display(passenger)}"
@@ -92,6 +92,13 @@ def move_title(  # noqa: PLR0911 - one return for each kind of move
     if isinstance(move, _OF_MESSAGE):
         return _message_title(move.flight(before), naming, is_lost=loses_message(move, before))
     return capitalized(event_words(Acted(move), 0, naming=naming))
+
+
+def _receiver(request: acts.Request, before: State, naming: Naming) -> Text:
+    """Name the server that gets a request. With the clock, a client can also ask while no server leads."""
+    if not request.target and leader_of(before.hosts) is None:
+        return say("the cluster")
+    return say("{server}", server=naming.mention(resolve(before, request.target or "leader")))
 
 
 def loses_message(move: acts.MessageAction, before: State) -> bool:

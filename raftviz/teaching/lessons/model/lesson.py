@@ -125,14 +125,16 @@ class LessonStep:
 class ChallengeRules:
     """The actions that a student may use in a challenge.
 
-    ``most`` is the maximum number of actions, or 0 for no limit. With ``counts_moves``, the challenge
-    counts moves on the whiteboard instead, and ``allowed`` can also contain ``READ`` and ``MISHAP``.
+    ``most`` is the maximum number of actions, or 0 for no limit. With ``lists_moves``, the challenge
+    offers nothing but ``allowed``, which can also contain ``READ`` and ``MISHAP``, and lists what the student
+    does. With ``counts_moves``, such a challenge counts moves on the whiteboard instead of actions.
     """
 
     allowed: tuple[str, ...] = ()
     forbidden: tuple[str, ...] = ()
     most: int = 0
     counts_moves: bool = attrs.field(default=False, repr=False)
+    lists_moves: bool = attrs.field(default=False, repr=False)
 
     @property
     def unit(self) -> str:
@@ -144,7 +146,7 @@ class ChallengeRules:
 
         A wrong decision can reach almost every goal, so a challenge must allow ``decide`` by name.
         """
-        if word in (READ, MISHAP) and not self.counts_moves:
+        if word in (READ, MISHAP) and not self.lists_moves:
             return True
         is_open = not self.allowed and word != "decide"
         return word not in self.forbidden and (is_open or word in self.allowed)
@@ -177,6 +179,8 @@ class Lesson:
     seeded: bool
     start: tuple[NumberedStatement, ...]
     steps: tuple[LessonStep, ...]
+    about: str = attrs.field(default="", repr=False)
+    """The sentence below the title on the lesson's card."""
     folder: str = ""
     former_names: tuple[str, ...] = ()
     """Names that the lesson had before. Links and stored progress can still contain them."""
@@ -237,10 +241,15 @@ class Lesson:
         return self.rules is not None and self.rules.counts_moves
 
     @property
+    def lists_moves(self) -> bool:
+        """Whether this is a challenge with the setting ``moves``."""
+        return self.rules is not None and self.rules.lists_moves
+
+    @property
     def wrong_rule(self) -> Prose | None:
-        """If a challenge counts moves, the first quotation before its task."""
+        """If a challenge lists moves, the first quotation before its task. It can also say that no rule is wrong."""
         step = self.steps[0]
-        blocks = (step.blocks[at] for at in step.passages[0]) if self.counts_moves else ()
+        blocks = (step.blocks[at] for at in step.passages[0]) if self.lists_moves else ()
         texts = (block for block in blocks if isinstance(block, Prose))
         return next((block for block in texts if block.text.lstrip().startswith(">")), None)
 

@@ -25,7 +25,7 @@ _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
 _HEADING = re.compile(r"#(?:\s|$)")
 _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _SETTING_FOR_LISTS = re.compile(
-    r"(?:title|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
+    r"(?:title|about|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
 )
 _ONLY_SHOWN = ("hint", "notes", "proof", "attempt", "labels", "idea")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)

@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
     "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide", "needs",
-    "former_links",
+    "former_links", "count", "about",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
@@ -132,6 +132,14 @@ class FrontMatter:
         if word not in ("true", "false"):
             raise self.error("“challenge” must be true or false", "challenge")
         return word == "true"
+
+    @property
+    def counts_moves(self) -> bool:
+        """Whether the lesson is a challenge that counts moves instead of actions."""
+        unit = self.words("count", "moves").lower()
+        if unit not in ("moves", "actions"):
+            raise self.error("“count” must be “moves” or “actions”", "count")
+        return self.has("moves") and unit == "moves"
 
     @property
     def former_names(self) -> tuple[str, ...]:
@@ -363,7 +371,7 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
         head.minutes,
         head.is_challenge,
         ids,
-        head.has("moves"),
+        head.counts_moves,
         head.words("needs", ""),
         head.several("former_links", "[split-votes#summary]"),
     )

@@ -161,6 +161,7 @@ def read_lesson(
         seeded=head.has("seed"),
         start=start,
         steps=tuple(attrs.evolve(step, passengers=passengers) for step in steps),
+        about=head.words("about", ""),
         folder=folder,
         former_names=head.former_names,
         candidates=candidates,

@@ -128,6 +128,11 @@ class Course:
         """The numbered lessons. All others are optional."""
 
     @property
+    def challenges(self) -> list[CourseItem]:
+        """The challenges of all chapters."""
+        return [self._item(found) for found in self._shipped if found.is_challenge]
+
+    @property
     def chapters(self) -> dict[str, list[CourseItem]]:
         """The lessons and challenges, by their setting ``part``."""
         chapters: dict[str, list[CourseItem]] = {}
@@ -166,7 +171,10 @@ class Course:
         return (item for item in chain(self.lessons, optional) if item.done)
 
     def _successors(self, name: str) -> Iterable[LessonSummary]:
-        """Return the other challenges of a challenge's chapter, or the lessons after a lesson."""
+        """Return the lessons after a lesson, or the other challenges, first those of the same chapter.
+
+        A student who has finished this chapter's last lesson gets later lessons before other chapters' challenges.
+        """
         files = (path for folder in self._folders for path in folder.glob("*.md"))
         taken = {found.name for found in self._shipped}
         own = [found for found in map(_own_lesson, files) if found and found.name not in taken]
@@ -177,11 +185,14 @@ class Course:
         last, later = listed[at], listed[at + 1 :]
         lessons = [found for found in later if not found.is_challenge]
         if last.is_challenge:
-            others = *later, *listed[:at]
-            challenges = [
-                found for found in others if found.is_challenge and found.part == last.part
-            ]
-            return challenges + lessons if last in own else challenges
+            challenges = [found for found in (*later, *listed[:at]) if found.is_challenge]
+            chapter = [found for found in challenges if found.part == last.part]
+            if last in own:
+                return chapter + lessons + challenges
+            earlier = [found for found in listed[:at] if found.name in self._numbers]
+            follows_course = earlier and self._item(earlier[-1]).has_reached_end
+            coming = [found for found in lessons if follows_course and found.name in self._numbers]
+            return chapter + coming + challenges
         if name in self._numbers:
             return (found for found in lessons if found.name in self._numbers or found in own)
         return lessons

@@ -303,6 +303,9 @@ class RulesView(View):
         can_act = not (session.obstacle(EnableVariant) or session.moment.hides_bug or is_asked)
         differs = any(actions_for(self._shown_changes, session.moment, self._server))
         self.buttons.apply.setVisible(can_act and differs and not (rule or has_error))
+        # Unlike ``differs``, this comparison tells nothing about a hidden bug.
+        is_edited = {*self.changes} != {*changes_of(session.moment, self._server)}
+        self.sheet.unapplied.setVisible(is_edited and not can_act)
         for row in (self.buttons, self._links):
             row.updateGeometry()  # Otherwise, the row would get its height only after a frame.
 

@@ -46,7 +46,13 @@ class RuleSheet(QFrame):
         self._heading.setMinimumWidth(1)
         undo = self.undo, 0, Qt.AlignmentFlag.AlignLeft
         self._top = row_layout(None, (self._heading, 1), undo, margins=(0, 0, 8, 0), spacing=0)
-        column_layout(self, self._top, (self._area, 1), margins=(22, 14, 6, 10), spacing=8)
+        self.unapplied = text_label(
+            "You cannot change the rules of the open run. Your changes apply only to this page.",
+            tone="accent",
+        )
+        self.unapplied.hide()
+        parts = self._top, (self._area, 1), self.unapplied
+        column_layout(self, *parts, margins=(22, 14, 6, 10), spacing=8)
         self.setFocusProxy(self.clauses[0].buttons[0])
         for title in folded:
             self._fold(title, is_folded=True)

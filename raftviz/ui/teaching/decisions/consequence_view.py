@@ -34,8 +34,10 @@ class GrowingStory(QWidget):
         """Show the story up to the move with this number."""
         self._opening.setText(story.opening)
         for sentence in [*filter(None, story.run.texts[:moves])][len(self.sentences) :]:
+            at = len(self.sentences)
             self.sentences.append(sentence)
-            number = text_label(f"{len(self.sentences)}.", scale=PROSE_SCALE, wraps=False)
+            mark = story.numbers[at] if story.numbers else f"{at + 1}."
+            number = text_label(mark, scale=PROSE_SCALE, wraps=False)
             number.setProperty(UNSPOKEN, "true")
             words = text_label(sentence, scale=PROSE_SCALE)
             self._moves.addLayout(row_layout(None, number, (words, 1), margins=0, spacing=6))

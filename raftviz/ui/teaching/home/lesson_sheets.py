@@ -39,7 +39,7 @@ from raftviz.ui.teaching.lessons.menus.students import Students
 
 _COURSE = LEARN, "Learn Raft"
 
-_TOPICS = {BUG_HUNTS: "Typical mistakes in code", FURTHER_TOPICS: "Histories, leases, luck"}
+_TOPICS = {BUG_HUNTS: "Typical mistakes in code", FURTHER_TOPICS: "Go beyond the course"}
 """The optional chapters, which have their own sheets."""
 
 
@@ -99,7 +99,7 @@ class LessonSheets:
         if item.progress.best:
             lesson = _read(item)
             replay = self._replay_button(lesson, item.result)
-            has_star = item.counts_moves and item.progress.best <= best_known(lesson)
+            has_star = item.progress.best <= best_known(lesson)
         row = course_row(item, self._wanted, replay, is_next=item == following, has_star=has_star)
         self._offer_reset(row, item, partial(_read, item))
         return row
@@ -171,7 +171,8 @@ class LessonSheets:
         )
         item = item._replace(counts_moves=bool(rules and rules.counts_moves))
         topics = as_sentence(", ".join(lesson.goals)) if lesson.goals else ""
-        tile = Tile(lesson.name, item.title, topics, partial(self._wanted.lesson.emit, lesson.name))
+        start = partial(self._wanted.lesson.emit, lesson.name)
+        tile = Tile(lesson.name, item.title, lesson.about or topics, start)
         self._offer_reset(tile, item, lambda: lesson)
         if not item.progress.best:
             return _with_progress(tile, item)
@@ -187,7 +188,7 @@ class LessonSheets:
             tile.setContextMenuPolicy(Qt.ContextMenuPolicy.ActionsContextMenu)
 
     def _replay_button(self, lesson: Lesson, text: str) -> QWidget:
-        play = partial(self._progress.replay, lesson)
+        play = partial(self._context.get(LessonController).replay_best, lesson)
         replay = text_button(f"replay-{lesson.name}", text, play, "Play your best solution.")
         replay.setAccessibleName(f"Replay your best solution: {lesson.title}")
         replay.setProperty("accent", "true")

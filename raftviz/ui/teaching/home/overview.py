@@ -8,7 +8,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QLayout, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -78,7 +78,7 @@ class Overview(HomeSheet):
         add_items(self.column, (body, 1), self._foot(preferences, store.student))
 
     def _learn(self, course: Course, last_opened: str) -> QFrame:
-        lessons = course.lessons
+        lessons, challenges = course.lessons, course.challenges
         item = course.next_step(last_opened) or lessons[0]
         word = "Continue" if item.done and not item.is_finished else "Start"
         start = partial(self._wanted.lesson.emit, item.name)
@@ -89,9 +89,9 @@ class Overview(HomeSheet):
         links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
         for link in links:
             link.setProperty("accent", "true")
-        about = note_label(
-            f"{counted(len(lessons), 'lesson')}, and optional bug hunts and challenges"
-        )
+        rows = {_count(lessons, "lesson"): lessons, _count(challenges, "challenge"): challenges}
+        dots = [ProgressDots(items, name, len(lessons)) for name, items in rows.items()]
+        about = note_label(" · ".join(rows))
         about.setContentsMargins(0, 0, 0, 14)
         title, state = ElidedLabel(), note_label(item.state)
         title.setFont(changed_font(title.font(), 1.2, bold=True))
@@ -100,7 +100,7 @@ class Overview(HomeSheet):
         card = QFrame()
         card.setProperty("card", "true")
         texts = text_label("Learn Raft", scale=1.3, bold=True), about, title, state
-        parts = *texts, 6, FlowRow(button, *links, spacing=4), 4, ProgressDots(lessons)
+        parts = *texts, 6, FlowRow(button, *links, spacing=4), 4, *dots
         column_layout(card, *parts, margins=(20, 12, 12, 10), spacing=3)
         return card
 
@@ -156,3 +156,7 @@ class Overview(HomeSheet):
         self._unsaved.setAccessibleName(title)
         self._unsaved.clicked.connect(lambda _=False: restore())
         self._unsaved.show()
+
+
+def _count(items: list[CourseItem], noun: str) -> str:
+    return f"{sum(item.is_finished for item in items)} of {counted(len(items), noun)}"

@@ -91,27 +91,35 @@ class TileGrid(QWidget):
 
 
 class ProgressDots(QWidget):
-    """A dot for each lesson: empty, partly filled, or full if the student has finished the lesson."""
+    """A dot for each lesson and a square for each challenge, filled as far as the student has come.
 
-    def __init__(self, items: Sequence[CourseItem]) -> None:
+    Rows with the same number of ``columns`` line up.
+    """
+
+    def __init__(self, items: Sequence[CourseItem], name: str = "", columns: int = 1) -> None:
         super().__init__()
-        self._parts = [1 if item.is_finished else item.done / len(item.ids.steps) for item in items]
+        self._items, self._columns = items, max(columns, len(items))
+        self.setAccessibleName(name)
+        self.setToolTip(name)
         self.setFixedHeight(_DOT_PITCH)
         self.setMinimumWidth(_DOT_PITCH)
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
-        pitch, palette = min(_DOT_PITCH, self.width() / len(self._parts)), self.palette()
+        pitch, palette = min(_DOT_PITCH, self.width() / self._columns), self.palette()
         accent, empty = palette.link().color(), palette.placeholderText().color()
         empty.setAlphaF(0.75)
         size = 0.72 * pitch
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
-            for at, part in enumerate(self._parts):
+            for at, item in enumerate(self._items):
+                part = 1 if item.is_finished else item.done / len(item.ids.steps)
                 dot = QRectF(at * pitch + 1, (self.height() - size) / 2, size, size)
                 p.setPen(Qt.PenStyle.NoPen)
                 p.setBrush(accent)
                 p.drawPie(dot, 90 * 16, -round(360 * 16 * part))
                 p.setPen(QPen(accent if part else empty, 1.3))
-                p.setBrush(Qt.BrushStyle.NoBrush)
-                p.drawEllipse(dot)
+                if not item.is_finished:
+                    p.setBrush(Qt.BrushStyle.NoBrush)
+                radius = size / 5 if item.is_challenge else size / 2
+                p.drawRoundedRect(dot, radius, radius)

@@ -16,13 +16,12 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.bar import HomeworkBar
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem, open_steps
-from raftviz.ui.teaching.lessons.control.step_controller import Loss
+from raftviz.ui.teaching.lessons.control.losses import Loss
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
@@ -32,18 +31,6 @@ if TYPE_CHECKING:
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
-
-_LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
-    "solution": (
-        "Show the solution of this step?",
-        "this step",
-        ("show-solution", "Show solution"),
-    ),
-    "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
-    "back": ("Go back and see the solutions of skipped steps?", "these steps", ("back", "Go back")),
-    "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
-}
-"""For each way to lose points: the question, the affected steps, and the id and text of the button."""
 
 
 class HomeworkController(QObject):
@@ -320,25 +307,14 @@ class HomeworkController(QObject):
     def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
         """Call ``go_on``. If one of these steps can still give points, ask first."""
         if steps.isdisjoint(self._steps_at_stake(self._own_lesson)):
-            go_on()
+            self._lessons.steps.ask_about(loss, go_on, costs_points=False)
             return
         if self._is_page and loss != "vote":
             self._context.controller.show_status(
                 "This would reveal an open question. Answer it first."
             )
             return
-        self._context.controller.pause()
-        question, which, button = _LOSSES[loss]
-        asking = ConfirmDialog(
-            question,
-            f"The open questions and tasks of {which} then give no points in your homework. "
-            "You cannot undo this.",
-            ((*button, go_on), ("cancel", "Cancel", nothing)),
-            self._context.window,
-        )
-        asking.buttons[-1].setDefault(True)
-        asking.buttons[-1].setFocus()
-        asking.open()
+        self._lessons.steps.ask_about(loss, go_on, costs_points=True)
 
     def _show_error(self, error: Exception) -> None:
         self._context.controller.show_status(

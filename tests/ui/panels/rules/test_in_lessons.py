@@ -102,3 +102,14 @@ def test_a_search_that_ends_during_homework_tells_nothing(person: Person, monkey
     view.searches.job.ended.emit(SimpleNamespace(found=True, says="It is unsafe."))
     assert "unsafe" not in person.status
     assert not person.window.context.actions["open-found"].isEnabled()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("challenge", ["", "half-is-enough", "repair"])
+def test_the_page_says_if_a_change_cannot_reach_the_run(person: Person, challenge: str) -> None:
+    if challenge:
+        person.window.lessons.open(challenge)
+    sheet = page(person).sheet
+    assert sheet.unapplied.isHidden()
+    sheet.chosen.emit(("no_log_check",))
+    assert sheet.unapplied.isVisible() == bool(challenge)

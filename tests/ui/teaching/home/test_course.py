@@ -96,3 +96,14 @@ def test_a_lesson_of_a_teacher_leads_to_the_next_one_in_the_folder(tmp_path: Pat
         file.write_text(HEAD + CRASH, encoding="utf-8")
     store.step_done("a", FINISHED)
     assert Course(store, [tmp_path]).next_step(str(first)).name == str(second)
+
+
+@pytest.mark.usefixtures("shipped")
+@pytest.mark.parametrize("left", [0, 7])
+def test_after_the_last_challenge_an_unsolved_one_follows(left: int) -> None:
+    store = ProgressStore()
+    names = [item.name for item in Course(store).challenges]
+    unsolved = names.pop(left)
+    for name in names:
+        store.challenge_done(name, 3, "")
+    assert suggested(store, find_lesson(names[-1])) == (unsolved, 0)

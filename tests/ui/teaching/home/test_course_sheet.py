@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.ui.shell.lesson_view.bars import LessonBar
+from raftviz.ui.teaching.home.tiles import ProgressDots
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 
@@ -43,11 +44,16 @@ def test_a_begun_lesson_shows_its_step(person: Person) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize(("more", "note"), [(0, ". No shorter solution is known."), (1, "")])
-def test_only_the_best_known_count_earns_a_star(person: Person, more: int, note: str) -> None:
-    count = best_known(read_file(find_lesson("half-is-enough"))) + more
-    person.window.lessons.progress.store.challenge_done("half-is-enough", count, "")
-    row = person.home("learn")["half-is-enough"]
-    assert row.accessibleDescription() == f"Your best: {count} moves{note}"
+@pytest.mark.parametrize(
+    ("name", "unit"), [("half-is-enough", "moves"), ("three-split-votes", "actions")]
+)
+def test_only_the_best_known_count_earns_a_star(
+    person: Person, name: str, unit: str, more: int, note: str
+) -> None:
+    count = best_known(read_file(find_lesson(name))) + more
+    person.window.lessons.progress.store.challenge_done(name, count, "")
+    row = person.home("learn")[name]
+    assert row.accessibleDescription() == f"Your best: {count} {unit}{note}"
 
 
 @pytest.mark.long
@@ -87,3 +93,18 @@ def test_practice_shows_its_puzzles_without_scrolling(person: Person) -> None:
     puzzles = [tile for id_, tile in person.home("practice").items() if id_.startswith("puzzle/")]
     QApplication.processEvents()
     assert {tile.visibleRegion().boundingRect() == tile.rect() for tile in puzzles} == {True}
+
+
+def test_home_counts_the_solved_challenges(person: Person) -> None:
+    person.window.lessons.progress.store.challenge_done("repair", 3, "")
+    person.home()
+    _, challenges = person.window.home.page.sheet.findChildren(ProgressDots)
+    total = sum(found.is_challenge for found in shipped_summaries())
+    assert challenges.accessibleName() == f"1 of {total} challenges"
+
+
+@pytest.mark.long
+def test_each_further_lesson_shows_its_sentence(person: Person) -> None:
+    tiles = person.home("Think further")
+    for name in (found.name for found in shipped_summaries() if found.part == "Think further"):
+        assert tiles[name].about.text() == read_file(find_lesson(name)).about != ""

@@ -81,7 +81,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     shown = person.home("The log")
     assert "2 actions" in shown["three-of-five"].accessibleDescription()
     click(shown["replay-three-of-five"])
-    qtbot.waitUntil(lambda: person.session.title == "Commit with three servers")
+    qtbot.waitUntil(lambda: person.window.lessons.side_trips.is_away)
     assert person.session.time_us == 0
     assert person.session.playback.playing
     assert len(person.session.history.visible) == 1
@@ -102,6 +102,7 @@ def test_the_message_about_a_forbidden_action_disappears_before_the_action(
 def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -> None:
     start_challenge(person, "repair")
     click(place(person).buttons.show_me)
+    person.answer("show-solution")
     assert person.session.moment.state.hosts[1].status.value == "crashed"
     person.press("Alt+Shift+Right")
     assert person.session.moment.state.hosts[1].is_up

@@ -55,9 +55,10 @@ def test_a_task_counts_unless_the_student_saw_its_solution(opened, detour, point
     assert earned(lessons) == points
 
 
-def test_a_challenge_has_no_best_solution_after_show_me(opened) -> None:
+def test_a_challenge_has_no_best_solution_after_show_me(person: Person, opened) -> None:
     lessons = opened(CHALLENGE)
     lessons.steps.show_me()
+    person.answer("show-solution")
     lessons.steps.reset()
     crash_leader(lessons)
     assert lessons.run.is_finished

@@ -1,4 +1,4 @@
-"""The card that shows a won or a lost task, in all kinds of lessons."""
+"""The cards that show a won or a lost task in all kinds of lessons, and a stored solution."""
 
 from functools import partial
 
@@ -9,6 +9,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.stories.player import StoryPlayer
+from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
@@ -38,11 +40,19 @@ def result_card(run: LessonRun, lessons: LessonController) -> ResultCard | None:
         is_shown = result.state == "won" and not run.current.study
         return ResultCard(result.sentence, tone="good") if is_shown else None
     store = lessons.progress.store
-    best, known = store.standing(lesson.ids).best, best_known(lesson) if lesson.counts_moves else 0
+    best, known = store.standing(lesson.ids).best, best_known(lesson)
     has_seen = has_seen_solution(store, lesson)
     words = score_words(account, known, best, has_seen_solution=has_seen, unit=lesson.rules.unit)
     card = ResultCard(*words, tone="" if account.by_lesson else "good")
     if best and (best < account.acts or account.by_lesson):
-        replay = link_button("Replay my best solution", partial(lessons.progress.replay, lesson))
+        replay = link_button("Replay my best solution", partial(lessons.replay_best, lesson))
         card.add(row_layout(None, replay, None, margins=0))
+    return card
+
+
+def solution_card(player: StoryPlayer, lessons: LessonController) -> StepCard:
+    """Return the card that replaces the step while the student's stored solution plays."""
+    view = ConsequenceView(player, lessons.side_trips.close, go_on_text="Return to the challenge")
+    card = StepCard("Your best solution", view)
+    card.remove_box()
     return card

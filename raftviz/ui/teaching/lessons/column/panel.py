@@ -8,6 +8,7 @@ from PySide6.QtCore import QPoint, Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -146,7 +147,12 @@ class LessonPanel(View):
         """Return how many of the ``wanted`` pixels a card below the lesson gets in a column of this height.
 
         The open task stays in view. If necessary, the heading gives up its room. Without a card, pass 0.
+        A challenge also keeps its rule and its moves. So its last result gives way to *Selection*.
         """
+        run, is_selecting = self.lessons.run, PanelId.SELECTION in self._context.arrangement.column
+        self.sentence.set_quiet(
+            quiet=bool(wanted and is_selecting and run and run.lesson.is_challenge)
+        )
         margins = self._column.contentsMargins()
         rows = (
             row
@@ -154,7 +160,7 @@ class LessonPanel(View):
             if not row.isHidden()
         )
         taken = sum(row.height() + self._column.spacing() for row in rows)
-        free = height - margins.top() - margins.bottom() - taken - self._page.task_height
+        free = height - margins.top() - margins.bottom() - taken - self._page.essential_height
         self._head.setHidden(bool(wanted) and free - self._head.height() < wanted)
         self._page.set_crowded(crowded=bool(wanted))
         return min(wanted, max(free, round(_LEAST_BELOW * height)))
@@ -354,7 +360,7 @@ class LessonPanel(View):
     def _show_counter(self) -> None:
         run = self.lessons.run
         rules = run.lesson.rules if run and not run.is_finished else None
-        if run is not None and rules is not None:
+        if run is not None and rules is not None and not self.lessons.side_trips.solution:
             best = self.lessons.progress.store.standing(run.lesson.ids).best
             self.counter.show_account(run.observer.count_actions(), rules, best)
         else:
@@ -519,6 +525,11 @@ class LessonPanel(View):
         )
         if item and is_page and not self.lessons.is_closing:
             self.buttons.back.setEnabled(run.number > item.steps[0])
+        if self.lessons.side_trips.attempt:
+            self.buttons.restart.hide()
+            self.buttons.show_me.hide()
+        if self.lessons.side_trips.solution:
+            self.buttons.hint.hide()
         is_main = not self.lessons.side_trips.review  # A side trip has its own main button.
         set_style_property(self.buttons.on, "primary", "true" if is_main else "false")
         if self.lessons.side_trips.decided:

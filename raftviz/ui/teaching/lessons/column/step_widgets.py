@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.model.passages import is_narration, is_work
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.model.step_needs import suspect_rules
+from raftviz.teaching.lessons.running.against_raft_offer import compared_win
 from raftviz.teaching.lessons.running.answers import result_of_test
 from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.folding import Folding
@@ -34,7 +35,6 @@ from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import (
     EXPLANATION_SCALE,
     PROSE_SCALE,
@@ -44,7 +44,12 @@ from raftviz.ui.base.widgets.labels import (
 )
 from raftviz.ui.base.widgets.markdown import is_step_link, rich_text
 from raftviz.ui.base.widgets.plain_text import set_html
-from raftviz.ui.teaching.lessons.cards.against_raft_cards import AgainstRaftCard, raft_offers
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import (
+    AgainstRaftCard,
+    against_raft_button,
+    attempt_widgets,
+    raft_offers,
+)
 from raftviz.ui.teaching.lessons.cards.boxes import (
     CodeComparison,
     QuestionCard,
@@ -60,7 +65,7 @@ from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_r
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
-from raftviz.ui.teaching.lessons.cards.result_card import result_card
+from raftviz.ui.teaching.lessons.cards.result_card import result_card, solution_card
 from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLines
 from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -231,10 +236,16 @@ class StepWidgets:
         return card
 
     def for_page(self, run: LessonRun) -> list[QWidget]:
-        """Return the widgets of the story against Raft, of the closing screen, or of the current step."""
+        """Return the widgets of a replay, of the closing screen, or of the current step."""
         if player := self._lessons.side_trips.against_raft:
             self.hint = None
             return [AgainstRaftCard(player, self._lessons)]
+        if player := self._lessons.side_trips.solution:
+            self.hint = None
+            return [solution_card(player, self._lessons)]
+        if attempt := self._lessons.side_trips.attempt:
+            self.hint = None
+            return attempt_widgets(attempt, self._lessons, self._controller, self.theme)
         if self._lessons.is_closing:
             return [*self.for_closing(run), *raft_offers(run, self._lessons)]
         return self.for_step(run)
@@ -267,13 +278,17 @@ class StepWidgets:
             widgets += raft_offers(run, self._lessons)
             widgets += rule_after_tasks(run, self._lessons)
         widgets += proof_cards(run, self._lessons, self.theme)
-        if run.lesson.rules is not None and not (run.is_finished or run.lesson.counts_moves):
+        if run.lesson.rules is not None and not (run.is_finished or run.lesson.lists_moves):
             widgets.append(RulesCard(run.lesson.rules))
         return [*widgets, *self._footnotes(run)]
 
     def _add_move_cards(self, run: LessonRun, widgets: list[QWidget]) -> None:
         """Put the wrong rule at the top, and the moves with their result below the task."""
-        added: list[QWidget] = [MovesCard(run, self._controller)] if run.lesson.counts_moves else []
+        added: list[QWidget] = (
+            [MovesCard(run.session, run.observer.count_actions, self._controller)]
+            if run.lesson.lists_moves
+            else []
+        )
         if result := result_card(run, self._lessons):
             added.append(result)
         tasks = (
@@ -310,11 +325,8 @@ class StepWidgets:
                 yield CodeComparison(block, self.theme, on_slide=self._lessons.audience.sees_slide)
             case WritingTask() if not run.lesson.has_work:
                 yield WritingCard(block, self.theme, self._lessons)
-            case RunComparison() if run.current.compared_runs is not None:
-                text = text_label("raftviz has repeated your actions without the bug.")
-                button = push_button("Compare both runs", self._lessons.steps.compare_runs)
-                button.setObjectName("compare-runs")
-                yield StepCard("Compare", text, button)
+            case RunComparison() if win := compared_win(run, at):
+                yield against_raft_button(run, win, self._lessons, is_primary=True)
             case Question() if own := decide_card(
                 at, run, self._lessons, self._controller, self.theme
             ):

@@ -7,12 +7,14 @@ from uuid import uuid4
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import lesson_path
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.stage.widget import Stage
@@ -67,9 +69,9 @@ class LessonController(QObject):
         self.active = active = ActiveLesson(context, self.progress, self)
         self.follower = SessionFollower(context.controller, active)
         self.tasks = TaskWatcher(context.controller, active, lambda: self.is_homework)
-        self.moves = MoveUndo(context.controller, active)
         self.reloader = FileReloader(active)
         self.side_trips = SideTrips(context, active)
+        self.moves = MoveUndo(context.controller, active, self.side_trips)
         self.steps = StepController(context, active, self.progress, self.side_trips)
         self.audience = Audience(self)
         self.stand_in_name = uuid4().hex
@@ -295,6 +297,26 @@ class LessonController(QObject):
     def ask_to_open(self, name: str, step: str = "") -> None:
         """Resume a lesson. If the open session has unsaved changes, first save them in an automatic copy."""
         self._filing.keep_before(lambda: self.resume(name, step))
+
+    def replay_best(self, challenge: "Lesson") -> None:
+        """Play the student's best solution inside its challenge. A begun attempt waits meanwhile."""
+        from raftviz.files.session_file import SessionLoader
+        from raftviz.ui.teaching.lessons.control.solution_story import story_of_solution
+
+        store = self.progress.store
+        loader = SessionLoader(store.best_session(challenge.ids))
+
+        def play() -> None:
+            is_open = self.run and not self.run.is_slide and self.run.lesson.name == challenge.name
+            if (is_open or self.resume(challenge.name)) and self.run:
+                self._context.show_panel(PanelId.LESSON)
+                self._context.arrangement.uncover_stage()
+                best = store.standing(challenge.ids).best
+                self.side_trips.play_solution(story_of_solution(self.run, loader.session, best))
+                self._controller.show_status(loader.notice)
+
+        opener = self._context.get(SessionOpener)
+        self._filing.keep_before(lambda: opener.read(loader, "your best solution", play))
 
     def start_again(self) -> None:
         """Begin the open lesson, or its item of the homework, with a new run. Answers and points stay."""

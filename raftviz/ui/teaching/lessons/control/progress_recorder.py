@@ -1,4 +1,4 @@
-"""Stores what the current student has done in the open lesson, and replays solved challenges."""
+"""Stores what the current student has done in the open lesson."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -11,7 +11,6 @@ from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.editions import UNSTORED, edition_of, work_keys
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.unsaved_progress import UnsavedProgress
@@ -35,7 +34,6 @@ class ProgressRecorder:
         self.unsaved = UnsavedProgress(store.file, context)
         self._context = context
         self._controller = context.controller
-        self._opener = context.get(SessionOpener)
         self._stored_result: ActionCount | None = None
         self._shown_problem = ""
         self._pauses = 0
@@ -164,7 +162,17 @@ class ProgressRecorder:
             self._controller.show_status(problem)
         self._shown_problem = problem
 
-    # Store and replay solutions of challenges
+    # Store solutions of challenges
+
+    def solution_ends_results(self, run: "LessonRun") -> bool:
+        """Return whether this is a challenge whose wins are stored now, but not after “Show me”."""
+        from raftviz.teaching.lessons.progress.work_recorder import has_seen_solution
+
+        lesson = run.lesson
+        if not (lesson.is_challenge and self._stores(run)) or run.is_slide:
+            return False
+        stays_open = not lesson.lists_moves and self.store.standing(lesson.ids).best
+        return not (stays_open or has_seen_solution(self.store, lesson))
 
     def _save_solution(self, run: "LessonRun") -> None:
         """Store the student's solution of a challenge if it is the best one so far."""
@@ -188,8 +196,3 @@ class ProgressRecorder:
             self._controller.show_status(with_full_stop(f"Your solution cannot be saved: {error}"))
             return
         self.store.challenge_done(run.lesson.name, result.acts, text)
-
-    def replay(self, lesson: "Lesson") -> None:
-        """Open the student's best solution of a challenge as a session, and play it."""
-        text = self.store.best_session(lesson.ids)
-        self._opener.open_text(text, "your best solution", self._controller.play)

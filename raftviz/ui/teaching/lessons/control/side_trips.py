@@ -10,12 +10,15 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
+    from raftviz.teaching.lessons.running.raft_attempt import RaftAttempt
     from raftviz.teaching.lessons.running.step_progress import Answer
     from raftviz.ui.stories.player import StoryPlayer
+    from raftviz.ui.stories.story import SideStory
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -31,6 +34,10 @@ class SideTrips(QObject):
         super().__init__(active)
         self._context, self._active = context, active
         self.review: StoryPlayer | None = None
+        self.solution: StoryPlayer | None = None
+        """The review, if it plays the student's stored solution."""
+        self.attempt: RaftAttempt | None = None
+        """The session on the stage, while the student keeps trying against Raft."""
         self._answer: Answer | None = None
         self._belief = ""
         self.is_away = False
@@ -43,6 +50,7 @@ class SideTrips(QObject):
         """The wrong decision that ``play_mistake`` shows. After a right second try, it is the first one."""
         self._unlucky: Answer | None = None
         context.controller.edited.connect(self._withdraw_offer)
+        context.controller.state_changed.connect(self._follow_attempt)
         active.view.step_left.connect(self.close)
         active.closed.connect(self.close)
 
@@ -157,7 +165,7 @@ class SideTrips(QObject):
     @property
     def against_raft(self) -> "StoryPlayer | None":
         """The review, if it repeats a win with Raft's rules."""
-        return self.review if self._answer is None else None
+        return self.review if self._answer is None and self.solution is None else None
 
     def play_against_raft(self, win: "ChangedRuleWin") -> None:
         """Play the moves of a win with Raft's rules."""
@@ -169,6 +177,37 @@ class SideTrips(QObject):
         review.load(story_against_raft(self._context.controller.own_session, win))
         review.play()
         self._begin(review, None, "")
+
+    def play_solution(self, story: "SideStory") -> None:
+        """Play the student's stored solution of the open challenge."""
+        from raftviz.ui.stories.player import StoryPlayer
+
+        self.close()
+        self.solution = review = StoryPlayer(self._context, self, "Return to the challenge")
+        review.load(story)
+        review.play()
+        self._begin(review, None, "")
+
+    def keep_trying(self) -> None:
+        """Replace the replay against Raft by a copy of its position, in which the student can move."""
+        from raftviz.teaching.lessons.running.raft_attempt import RaftAttempt
+
+        run, controller = self._active.run, self._context.controller
+        assert run is not None
+        attempt = RaftAttempt(controller.session, run)
+        self.close()
+        controller.show_aside(attempt)
+        self.attempt = attempt
+        attempt.make_replay_undoable()
+        mode = Mode("Return to the challenge", lambda: self.attempt is attempt, self.close)
+        self._context.modes.enter(mode, has_hint=True)
+        self.changed.emit()
+        controller.refresh()
+
+    def _follow_attempt(self) -> None:
+        if self.attempt not in (None, self._context.controller.session):
+            self.attempt = None
+            self.changed.emit()
 
     def _begin(self, review: "StoryPlayer", answer: "Answer | None", belief: str) -> None:
         self.review, self._answer, self._belief = review, answer, belief
@@ -190,9 +229,12 @@ class SideTrips(QObject):
         self._context.show_in_panel(PanelId.RULES, change)
 
     def close(self) -> None:
-        """End the review, and show the lesson's cluster."""
+        """End the review or the attempt, and show the lesson's cluster."""
+        if self.attempt is not None:
+            self._context.controller.leave_aside()
         review, self.review, self.is_away = self.review, None, False
         decided, self.decided = self.decided, None
+        self.solution = None
         if review is not None:
             if decided and review.story and review.story.has_bad_luck:
                 self._unlucky = decided

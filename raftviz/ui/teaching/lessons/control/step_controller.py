@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -13,6 +13,7 @@ from raftviz.ui.base.widgets.answer_forms import Mark
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
+from raftviz.ui.teaching.lessons.control.losses import Loss, loss_dialog
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.session_follower import ACTION_S
 from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
@@ -28,9 +29,6 @@ if TYPE_CHECKING:
     from raftviz.tools.futures.question import FuturesQuestion
 
 CONTINUE, RETURN = "Continue", "Return"
-
-Loss = Literal["solution", "skip", "back", "vote"]
-"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
 
 
 def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
@@ -49,11 +47,6 @@ class StepController(QObject):
     """Emitted before an answer is taken, so that a detour from a slide can end."""
     answered_on_slide = Signal()
     """Emitted when the user answers the question of a slide that is not a lesson."""
-    difference_wanted = Signal(int)
-    """Emitted when a comparison of two runs opens.
-
-    The argument is the index of the difference that the comparison must show.
-    """
 
     def __init__(
         self,
@@ -67,7 +60,7 @@ class StepController(QObject):
         self._active, self._progress = active, progress
         self._side_trips = side_trips
         self.confirm_loss: Callable[[Loss, set[int], Callable[[], None]], None] = (
-            lambda _loss, _steps, go_on: go_on()
+            lambda loss, _steps, go_on: self.ask_about(loss, go_on, costs_points=False)
         )
         """Receives a command after which the steps with these indexes give no points. Homework asks first."""
         self.steps_at_stake: Callable[[], set[int]] = set
@@ -207,7 +200,7 @@ class StepController(QObject):
         """The text of the button for ``read_on``, or an empty text if it would do nothing."""
         if (run := self._run) is None:
             return ""
-        if run.passages.opened:
+        if run.passages.opened or self._side_trips.attempt:
             return RETURN
         if self._side_trips.decided:
             return CONTINUE
@@ -218,7 +211,7 @@ class StepController(QObject):
         """Return from an earlier passage, or show the text or solution that waits. Otherwise, return False."""
         if (run := self._run) is None or not self.reading_text:
             return False
-        if run.passages.opened:
+        if run.passages.opened or self._side_trips.attempt:
             self._side_trips.close()
             run.passages.close()
             self._show_passage()
@@ -331,6 +324,16 @@ class StepController(QObject):
             solve = partial(self._show, lambda run: run.show_solution(pauses=True))
             self.confirm_loss("solution", {self._run.number}, solve)
 
+    def ask_about(self, loss: Loss, go_on: Callable[[], None], *, costs_points: bool) -> None:
+        """Call ``go_on``. If this costs points, or later results of a challenge, ask first."""
+        run, window = self._run, self._context.window
+        ends = loss == "solution" and run is not None and self._progress.solution_ends_results(run)
+        if costs_points or ends:
+            self._controller.pause()
+            loss_dialog(loss, go_on, window, costs_points=costs_points, ends_results=ends).open()
+        else:
+            go_on()
+
     @property
     def can_play_tasks(self) -> bool:
         """Whether tasks are open that give no points, so that the lesson can do them for the student."""
@@ -376,17 +379,6 @@ class StepController(QObject):
         self._active.view.forget(run)
         self._active.update()
         self._controller.refresh()
-
-    def compare_runs(self) -> None:
-        """Show the student's actions with the bug and without the bug side by side."""
-        runs = None if self._run is None else self._run.current.compared_runs
-        if runs is not None:
-            end = runs.end
-            self._controller.go(end.branch, end.count, end.time_us)
-            self._controller.comparing.start(runs.repaired)
-            # The first difference between the runs is the action that enabled the bug. So show the
-            # second difference, which is the first effect of the bug.
-            self.difference_wanted.emit(1)
 
     def accept_measurement(self, graph: str) -> None:
         """Finish the tasks that wait for the graph of election timeouts with this title."""

@@ -164,6 +164,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),
         "Play your best solution of the open challenge.",
-        lambda c: c.get(LessonController).progress.replay(_lesson(c)), _has_solution,
+        lambda c: c.get(LessonController).replay_best(_lesson(c)), _has_solution,
     ),
 )  # fmt: skip

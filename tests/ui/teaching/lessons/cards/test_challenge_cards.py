@@ -68,6 +68,7 @@ def test_the_list_follows_an_undo(person: Person) -> None:
 @pytest.mark.long
 def test_a_shown_solution_earns_no_result(person: Person) -> None:
     person.window.lessons.steps.show_me()
+    person.answer("show-solution")
     person.wait(30, frames=150)
     assert "The solution has 2 moves" in words(person)
     assert stored_best(person) == 0
@@ -99,6 +100,7 @@ def test_the_story_of_the_rule_waits_for_the_win(person: Person, *, is_solved: b
 def test_copying_the_solution_does_not_improve_an_earlier_result(person: Person) -> None:
     play(person, *WIN[:2], acts.Request("book Ann", 2), *WIN[2:])
     person.window.lessons.steps.show_me()
+    person.answer("show-solution")
     person.window.lessons.steps.reset()
     play(person, *WIN)
     assert stored_best(person) == 3

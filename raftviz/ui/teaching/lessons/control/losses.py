@@ -1,0 +1,50 @@
+"""The question before a command that costs points of homework, or later results of a challenge."""
+
+from collections.abc import Callable
+from typing import Literal
+
+from PySide6.QtWidgets import QWidget
+
+from raftviz.ui.base.files.controller import nothing
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+
+Loss = Literal["solution", "skip", "back", "vote"]
+"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
+
+_LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
+    "solution": (
+        "Show the solution?",
+        "this step",
+        ("show-solution", "Show solution"),
+    ),
+    "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
+    "back": ("Go back and see the solutions of skipped steps?", "these steps", ("back", "Go back")),
+    "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
+}
+"""For each way to lose points: the question, the affected steps, and the id and text of the button."""
+
+ENDS_RESULTS = "You can still play this challenge, but raftviz then saves no new result or star."
+
+
+def loss_dialog(
+    loss: Loss,
+    go_on: Callable[[], None],
+    parent: QWidget,
+    *,
+    costs_points: bool,
+    ends_results: bool,
+) -> ConfirmDialog:
+    """Return a dialog that names the costs, and calls ``go_on`` if the student agrees. Enter cancels."""
+    question, which, button = _LOSSES[loss]
+    costs = []
+    if costs_points:
+        costs.append(
+            f"The open questions and tasks of {which} then give no points in your homework."
+        )
+    if ends_results:
+        costs.append(ENDS_RESULTS)
+    answers = (*button, go_on), ("cancel", "Cancel", nothing)
+    dialog = ConfirmDialog(question, " ".join([*costs, "You cannot undo this."]), answers, parent)
+    dialog.buttons[-1].setDefault(True)
+    dialog.buttons[-1].setFocus()
+    return dialog
