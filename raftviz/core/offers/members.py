@@ -8,14 +8,16 @@ from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.cluster import asked_leader
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.members import members_at, wanted_voters_at
+from raftviz.core.sim.members import members_at, members_of, wanted_voters_at
+from raftviz.raft.server import Leader
 
 
 def membership_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     """Return *Remove* and *Add*. For a server without a vote, *Add* comes first."""
     name, members = moment.naming.name(server), members_at(moment).configuration
     voters, has_button = wanted_voters_at(moment), not moment.secrecy.precedes_terms
-    names = "add-member", "Add", f"Add {name} to the cluster"
+    through = acting_leader_words(moment)
+    names = "add-member", "Add", f"Add {name} to the cluster{through}"
     obstacle = f"{name} already has a vote" if server in voters else ""
     adding = offer_of(
         moment, names, acts.ChangeMembers((*voters, server)), obstacle, has_button=has_button
@@ -28,9 +30,29 @@ def membership_offers(moment: Moment, server: int) -> tuple[Offer, Offer]:
     obstacle = "" if server in members.members else f"{name} is not a member"
     if members.voters == (server,):
         obstacle = f"{name} is the only voter"
-    names = "remove-member", "Remove", f"Remove {name} from the cluster"
+    names = "remove-member", "Remove", f"Remove {name} from the cluster{through}"
     removing = offer_of(moment, names, removal, obstacle, has_button=has_button)
     return (removing, adding) if server in voters else (adding, removing)
+
+
+def acting_leader_words(moment: Moment) -> str:
+    """If several servers lead, return words such as “ through S2” for the one that changes the members."""
+    hosts = moment.state.hosts.values()
+    leaders = sum(host.is_up and isinstance(host.server.role, Leader) for host in hosts)
+    if leaders < 2 or not moment.secrecy.shows("roles"):
+        return ""
+    return f" through {moment.naming.name(asked_leader(moment.state, None).id)}"
+
+
+def leaders_changes(moment: Moment, leader: int) -> Iterator[Offer]:
+    """Yield each change of one voter, starting from the members that this leader knows."""
+    name, initial = moment.naming.name, moment.history.cluster.configuration
+    voters = {*members_of([moment.state.hosts[leader]], initial).configuration.voters}
+    for server in moment.servers:
+        verb = "remove" if server in voters else "add"
+        names = f"{verb}-member", verb.capitalize(), f"Let {name(leader)} {verb} {name(server)}"
+        if changed := tuple(sorted(voters ^ {server})):
+            yield offer_of(moment, names, acts.ChangeMembers(changed, leader))
 
 
 def member_offers(moment: Moment, server: int) -> Iterator[Offer]:

@@ -7,7 +7,15 @@ import pytest
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import PickedServer
-from raftviz.core.sim.actions.types import Action, ChangeMembers, Copy, Elect, ReachVoters, Request
+from raftviz.core.sim.actions.types import (
+    Action,
+    ChangeMembers,
+    Copy,
+    CreateServer,
+    Elect,
+    ReachVoters,
+    Request,
+)
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.parser import read_lesson
@@ -117,6 +125,23 @@ def test_a_later_vote_stands_at_its_own_place_with_the_number_of_its_election() 
         ("2", "S3 times out for term 1."),
         ("1b", "S1 asks S2. S2 says yes. S1 wins term 1."),
     ]
+
+
+@pytest.mark.parametrize("count", [2, 5])
+def test_undo_takes_back_one_click_of_a_move(count: int) -> None:
+    election = Elect(1), ReachVoters(1, (2,))
+    clicks = (*election, Request("book Ann", 1), Copy(1, (2,)), Copy(1, (3,)))[:count]
+    run = played(*clicks)
+    run.undo(run.look_ahead.before_last_move(run.current, run.session.cursor))
+    assert sentences(run) == sentences(played(*clicks[:-1]))
+
+
+def test_undo_takes_back_both_actions_that_add_a_server() -> None:
+    adding = CreateServer(), ChangeMembers((1, 2, 3, 4, 5))
+    commit = Elect(1, (2, 3)), Request("book Ann", 1), Copy(1, (2, 3))
+    run = played(*commit, *adding, moves="[elect, request, copy, members, new-server]")
+    run.undo(run.look_ahead.before_last_move(run.current, run.session.cursor))
+    assert len(run.session.moment.servers) == 4
 
 
 def test_undo_takes_back_only_the_last_line() -> None:

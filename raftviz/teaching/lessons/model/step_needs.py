@@ -5,7 +5,7 @@ Challenges and bug hunts get all usual buttons that their rules allow.
 
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.action import MISHAP, READ
+from raftviz.core.sim.actions.action import MISHAP
 from raftviz.core.sim.needs import Need, subjects
 from raftviz.teaching.lessons.model.blocks import Solution, Task, ViewDirective
 from raftviz.teaching.lessons.model.lesson import ChallengeRules, Lesson, LessonStep
@@ -35,12 +35,7 @@ _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
 
 _USUAL_TOOLS = ("partition", "heal", "type-request", "load")
 
-_MOVE_TOOLS = {
-    "partition": acts.Partition.word,
-    "heal": acts.Heal.word,
-    "read-from": READ,
-    "change-members": acts.ChangeMembers.word,
-}
+_MOVE_TOOLS = {"partition": acts.Partition.word, "heal": acts.Heal.word}
 """The tools for the moves that have no button on a card, and the permissions that they need."""
 
 
@@ -55,7 +50,7 @@ def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
     if _student_chooses(lesson):
         allows = (lesson.rules or ChallengeRules()).allows
         usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_])}
-        if lesson.counts_moves:
+        if lesson.lists_moves:
             usual = {id_ for id_, word in _MOVE_TOOLS.items() if allows(word)}
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
     solution = [

@@ -26,9 +26,12 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.possible_moves import possible_moves
 from raftviz.core.sim.actions.types import (
     Action,
+    ChangeMembers,
     Copy,
+    CreateServer,
     Elect,
     Heal,
+    Partition,
     ReachVoters,
     Request,
     Restart,
@@ -54,7 +57,7 @@ from raftviz.teaching.lessons.running.trials import (
     word_of,
 )
 from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
-from raftviz.teaching.puzzles.move_count import count_moves, group_moves, in_played_order
+from raftviz.teaching.puzzles.move_count import count_moves, group_moves
 
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz tries only the most probable ones."""
@@ -147,19 +150,28 @@ class LookAhead:
             return len(group_moves(made) if rules.counts_moves else made)
         return count_moves(made) if self.most_moves else len(made)
 
-    def _undo_stops(self, step: StepProgress, at: Cursor) -> list[int]:
-        """Return the first event of each move, or of each line if the challenge lists the moves."""
-        if not self._lesson.counts_moves:
-            return self.move_starts(step, at)
+    def _last_click(self, step: StepProgress, at: Cursor) -> int | None:
+        """Return the first event of the student's last click. *Add a server* makes several actions at once."""
         events = self.actions(step.student_start, at)
-        numbers, moves = [*events], group_moves([event.act for event in events.values()])
-        return [numbers[part[0]] for part in in_played_order(moves)]
+        if not events:
+            return None
+        *earlier, first = events
+        if isinstance(events[first].act, ChangeMembers):
+            for number in reversed(earlier):
+                act = events[number].act
+                has_clock = not self._session.history.network_at(at.branch, number).is_whiteboard
+                has_waited = has_clock and at.branch[number].time_us < at.branch[first].time_us
+                if has_waited or not isinstance(act, CreateServer | Partition):
+                    break
+                if isinstance(act, CreateServer):
+                    first = number
+        return first
 
     def before_last_move(self, step: StepProgress, at: Cursor) -> DeadEnd | None:
         """Return where *Undo* leads. It never takes back an answer or the lesson's preparation."""
-        if not (starts := self._undo_stops(step, at)):
+        if (first := self._last_click(step, at)) is None:
             return None
-        cursor = Cursor(at.branch, starts[-1], at.branch[starts[-1]].time_us)
+        cursor = Cursor(at.branch, first, at.branch[first].time_us)
         if cursor.count >= step.log.end.count:
             return DeadEnd("", cursor, step)
         for before in self._noted_before(cursor.count, step.student_start, at):

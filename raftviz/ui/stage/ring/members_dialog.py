@@ -2,7 +2,7 @@
 
 from PySide6.QtWidgets import QDialogButtonBox, QGridLayout, QWidget
 
-from raftviz.core.offers.members import creation
+from raftviz.core.offers.members import acting_leader_words, creation
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.cluster import MAX_GROWN_SERVERS
 from raftviz.core.sim.actions.targets import leader_of
@@ -42,7 +42,8 @@ class MembersDialog(ScrollingDialog):
         self.outlook = text_label()
         self.outlook.setMinimumHeight(3 * self.fontMetrics().lineSpacing())
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
-        self.confirm = buttons.addButton("Change members", QDialogButtonBox.ButtonRole.AcceptRole)
+        label = literal(f"Change members{acting_leader_words(moment)}")
+        self.confirm = buttons.addButton(label, QDialogButtonBox.ButtonRole.AcceptRole)
         self.confirm.setDefault(True)
         buttons.accepted.connect(self.accept)
         buttons.rejected.connect(self.reject)

@@ -2,9 +2,11 @@
 
 import pytest
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 
+from raftviz.core.offers.members import membership_offers
 from raftviz.core.session.moves import rests
-from raftviz.core.sim.actions.types import Elect, ReachVoters
+from raftviz.core.sim.actions.types import Elect, ReachVoters, Request
 from tests.core.sim.whiteboards import board
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle, thing
 
@@ -65,3 +67,29 @@ def test_a_click_on_the_plus_books_while_the_election_still_plays(person):
     QTest.mouseClick(person.window.logs.viewport(), LEFT, pos=plus)
     person.window.controller.finish_move()
     assert person.state.hosts[1].server.log.last_index == 1
+
+
+@pytest.mark.long
+def test_each_leader_has_a_button_for_a_read(person):
+    play(person, "ask-me-i-am-the-leader", Elect(2, (3,)))
+    offers = person.window.logs.moves.offers.all
+    requests = [offer.move for offer in offers if isinstance(offer.move, Request)]
+    assert [request.target for request in requests if request.command == "get"] == [1, 2]
+    assert person.window.play_bar.first_tool() is None
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("leader", [1, 2])
+def test_the_leader_whose_button_is_clicked_changes_the_members(person, leader):
+    play(person, "the-bug-of-2015", Elect(2, (3, 4)), f"Let S{leader} change the members…")
+    menu = QApplication.activePopupWidget()
+    menu.actions()[-1].trigger()
+    menu.close()
+    person.return_to_window()
+    person.window.controller.finish_move()
+    assert person.state.hosts[leader].server.log.configuration.voters == (1, 2, 3)
+
+
+def test_a_removal_names_the_one_of_two_leaders_that_acts():
+    moment = board("elect S1 with S2 S3; elect S2 with S3 S4").moment
+    assert membership_offers(moment, 4)[0].title.endswith("S2")

@@ -55,11 +55,11 @@ def test_a_loss_with_the_clock_is_undone_and_then_won(repair, undo):
     assert headlines(repair) == ["Solved in 3 actions"]
 
 
-def test_undo_takes_back_a_whole_winning_election_and_keeps_the_best(board, undo):
+def test_undo_takes_back_the_winning_vote_and_keeps_the_best(board, undo):
     play(board, Crash(5), Elect(2), ReachVoters(2, (3,)), ReachVoters(2, (4,)))
     assert headlines(board) == ["Solved in 2 moves"]
     undo(board)
-    assert (headlines(board), used(board)) == ([], 1)
+    assert (headlines(board), used(board)) == ([], 2)
     assert board.place.lessons.progress.store.standing(board.run.lesson.ids).best == 2
 
 

@@ -19,6 +19,7 @@ from raftviz.core.analysis.position import HIGHEST_TERM
 from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.members import leaders_changes
 from raftviz.core.offers.mishaps import may_go_wrong, mishap_offers
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
@@ -125,7 +126,7 @@ class RowsInput(QObject):
 
     def _spoken_words(self, offer: MoveOffer) -> str:
         """Lessons call the button for a write by its sign, so its description has the sign."""
-        is_write = offer.move is BoardCommand.WRITE or isinstance(offer.move, acts.Request)
+        is_write = offer.place == "write"
         return f"{self.words(offer)}\nThe “+” on the card" if is_write else self.words(offer)
 
     def things(self) -> list[Thing]:
@@ -153,7 +154,7 @@ class RowsInput(QObject):
             self.command_wanted.emit("change-members")
         elif offer.move is BoardCommand.WRITE and self.model:
             self.move_wanted.emit(write_offer(self.model.state.moment, offer.server).action)
-        elif offer.move is BoardCommand.MENU:
+        elif offer.move in (BoardCommand.MENU, BoardCommand.LEADERS_CHANGE):
             self._open_card_menu(offer)
         elif isinstance(offer.move, MishapChoice):
             self._offer_mishaps(offer, offer.move.move)
@@ -167,7 +168,11 @@ class RowsInput(QObject):
     def _open_card_menu(self, offer: MoveOffer) -> None:
         self.menu_opening.emit()
         if self.model:
-            listed = offers_for(self.model.state.moment, PickedServer(offer.server))
+            moment = self.model.state.moment
+            if offer.move is BoardCommand.LEADERS_CHANGE:
+                listed = leaders_changes(moment, offer.server)
+            else:
+                listed = offers_for(moment, PickedServer(offer.server))
             self._open_below(offer, offer_menu(listed, self.offer_taken.emit, self._view))
 
     def _offer_mishaps(self, offer: MoveOffer, move: acts.Action) -> None:

@@ -12,7 +12,7 @@ from raftviz.core.analysis.position_edits import PositionEdit, PositionPart
 from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.offers import moves
-from raftviz.core.offers.clients import write_offer
+from raftviz.core.offers.clients import read_offer, write_offer
 from raftviz.core.offers.listing import offers_for, server_offer, timer_offer
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD, may_go_wrong
 from raftviz.core.offers.offer import Offer
@@ -153,9 +153,21 @@ class CardMoves:
             chosen = sorted(possible, key=itemgetter(1))[:_RIVAL_OFFERS]
         else:
             chosen = [*islice(possible, 1)]
-        for number, (offer, is_quiet) in enumerate(chosen):
-            yield CardOffer(server, "note", offer.action, (offer.label,), number, is_quiet, beside)
-            beside += (offer.label,)
+        buttons = [(move, label, False) for move, label in self._requests_to_leader(server)]
+        buttons += [(offer.action, offer.label, is_quiet) for offer, is_quiet in chosen]
+        for number, (move, label, is_quiet) in enumerate(buttons):
+            yield CardOffer(server, "note", move, (label,), number, is_quiet, beside)
+            beside += (label,)
+
+    def _requests_to_leader(self, server: int) -> Iterator[tuple[Offered, str]]:
+        """Yield the read and the change of members with their labels, if a challenge allows them."""
+        if not (self._shows_rivals and server in self._leaders):
+            return
+        moment = self.state.moment
+        if not (read := read_offer(moment, server)).obstacle:
+            yield read.action, read.title
+        if not moment.permissions.obstacle(acts.ChangeMembers.word):
+            yield BoardCommand.LEADERS_CHANGE, "Members…"
 
     def _arrivals(
         self, server: int, leader: int, visible: VisibleCards

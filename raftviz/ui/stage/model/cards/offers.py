@@ -18,6 +18,7 @@ class BoardCommand(Enum):
     WRITE = "Let a client write to {server}"
     ADD_SERVER = "Add a server"
     CHANGE_MEMBERS = "Change members…"
+    LEADERS_CHANGE = "Let {server} change the members…"
 
 
 class MishapChoice(msgspec.Struct, frozen=True, gc=False):

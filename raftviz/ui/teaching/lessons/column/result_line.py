@@ -40,6 +40,7 @@ class ResultLine(QFrame):
         self._lessons = lessons = context.get(LessonController)
         self._status, self._planner = context.window.statusBar(), context.get(Stage).canvas.planner
         self._caption = context.get(Caption)
+        self._is_quiet = False
         self._noticed_at: object = None
         """The picture to which the notice belongs."""
         self._reading = QTimer(self, singleShot=True)
@@ -71,12 +72,18 @@ class ResultLine(QFrame):
         """The words that the student reads."""
         return self.label.text()
 
+    def set_quiet(self, *, quiet: bool) -> None:
+        """Set whether the line omits the result of the last move. Notices always appear."""
+        if quiet != self._is_quiet:
+            self._is_quiet = quiet
+            self._refresh()
+
     def _refresh(self) -> None:
         run, feedback, point = self._lessons.run, self._lessons.tasks.feedback, self._caption.point
         headline, offers_why = attention.SILENCE, False
         if run is None or point is None or not self._lessons.active.view.is_focused:
             text = feedback.sentence if feedback else ""
-        elif not (text := self._notice()):
+        elif not (text := self._notice()) and not self._is_quiet:
             headline = self._result(run, point)
             text, offers_why = headline.sentence.strip(), attention.offers_reasons(run, point)
         if text != self.text:
@@ -94,6 +101,8 @@ class ResultLine(QFrame):
         story, trips = controller.session, self._lessons.side_trips
         if trips.is_away and not (trips.against_raft or controller.tells_argument):
             return attention.SILENCE  # The card of the answer tells the story.
+        if trips.attempt and story.playback.playing:
+            return attention.SILENCE  # The move has no result yet.
         if isinstance(story, ContinuationSession) and story.texts and not controller.tells_argument:
             scene = story.scene
             if scene >= 0 and not story.has_shown(scene):  # A sentence waits for its picture.

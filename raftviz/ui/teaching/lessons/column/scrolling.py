@@ -99,6 +99,10 @@ class StepArea(StretchingPageArea):
         card = max(self.pinned.heightForWidth(width), self.pinned.height())
         return card + self.more.sizeHint().height() + 2 * _MARGIN
 
+    def height_for(self, widget: QWidget, height: int) -> int:
+        """Return the height that this area needs to show all above a widget, and this much of the widget."""
+        return _top(self, widget) + height + self.more.sizeHint().height() + 2 * _MARGIN
+
     def room_for(self, widget: QWidget) -> QSize:
         """Return the largest size that a widget of the page can have without making anything scroll."""
         layout = page.layout() if (page := self.widget()) else None

@@ -50,7 +50,7 @@ class StepButtons(QWidget):
             return link_button(text, action.trigger, tip=action.statusTip())
 
         self.back = push_button("Back", actions["lesson-back"].trigger)
-        self.undo = link_button("Undo", undo, tip="Take back your last move.")
+        self.undo = link_button("Undo", undo, tip="Take back your last action.")
         self.hint = link("Hint", "lesson-hint")
         self.show_me = link("Show me", "lesson-show")
         self.restart = link("Restart step", "lesson-reset")

@@ -21,6 +21,7 @@ from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, TaskCard
+from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard
 from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
@@ -59,8 +60,10 @@ class StepPage(StepArea):
         self._folding = Folding((), (), ())
         self.setAccessibleName("Current step")
         self.resized.connect(self.enlarge)
+        self.resized.connect(self._fit_moves)
         self.resized.connect(self._fit_earlier)
         self.resized.connect(self._request_fit)
+        self.resized.connect(self._keep_newest_move)
         controller.state_changed.connect(self._request_fit)
         stage.canvas.renewed.connect(self._follow_stage)
         lessons.audience.poll_wanted.connect(self._focus_poll)
@@ -97,6 +100,7 @@ class StepPage(StepArea):
         focus, page = self.window().focusWidget(), self._fill_page(widgets)
         before, folding = self._folding, run.folding
         self._folding = folding
+        self._fit_moves()
         self._fit_earlier(is_new=True)
         self._request_fit()
         if same_step and folding == before:
@@ -119,6 +123,32 @@ class StepPage(StepArea):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)
 
+    @property
+    def _moves(self) -> MovesCard | None:
+        page, directly = self.widget(), Qt.FindChildOption.FindDirectChildrenOnly
+        return page.findChild(MovesCard, options=directly) if page else None
+
+    @property
+    def essential_height(self) -> int:
+        """The height of what must stay in view: the task, and in a challenge also the rule and the last moves."""
+        if moves := self._moves:
+            return max(self.task_height, self.height_for(moves, moves.area.least_height))
+        return self.task_height
+
+    def _fit_moves(self) -> None:
+        if moves := self._moves:
+            moves.fit(self.room_for(moves).height())
+
+    def _keep_newest_move(self) -> None:
+        """The sentence about a move takes room from this page. A hint or a result matters more than the list."""
+        if self.pinned is not None and self.widgets.hint is None:
+            self._show_newest_move()
+
+    def _show_newest_move(self) -> None:
+        if (moves := self._moves) and not moves.area.isHidden():
+            moves.column.activate()
+            self.scroll_to(moves)
+
     def _follow_stage(self) -> None:
         """During playback, links are tested after events, and not for each frame."""
         if not self._controller.session.playback.playing:
@@ -133,6 +163,7 @@ class StepPage(StepArea):
     def event(self, event: QEvent) -> bool:
         """Fit the earlier texts again if the page or the picture has changed."""
         if event.type() == QEvent.Type.LayoutRequest:
+            self._fit_moves()
             self._fit_earlier()
         return super().event(event)
 
@@ -184,6 +215,7 @@ class StepPage(StepArea):
             run.shown_decision is None,
             self._lessons.side_trips.review,
             self._lessons.side_trips.is_away,
+            self._lessons.side_trips.attempt,
             run.reveals.approached is None,
             self.widgets.task_note,
             self._lessons.tasks.result,
@@ -203,6 +235,8 @@ class StepPage(StepArea):
         column_layout(page, *widgets, None, margins=(0, 2, 8, 0), spacing=12)
         self._zoom = None
         self.show_page(page)
+        if moves := self._moves:
+            moves.changed.connect(self._show_newest_move)
         if audience.is_enlarged:
             self._zoom = PageZoom(page)
             self.enlarge()

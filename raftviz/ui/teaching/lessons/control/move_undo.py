@@ -1,4 +1,4 @@
-"""Takes back the student's last move, for the button *Undo* and for Ctrl+Z."""
+"""Takes back the student's last click, for the button *Undo* and for Ctrl+Z."""
 
 from typing import TYPE_CHECKING
 
@@ -6,6 +6,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.second_branch import Undoable
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.outlook import DeadEnd
@@ -15,8 +16,10 @@ if TYPE_CHECKING:
 class MoveUndo:
     """Finds the move in the run, because the undo stack lacks the moves of a resumed lesson."""
 
-    def __init__(self, controller: SessionController, active: ActiveLesson) -> None:
-        self._controller, self._active = controller, active
+    def __init__(
+        self, controller: SessionController, active: ActiveLesson, trips: SideTrips
+    ) -> None:
+        self._controller, self._active, self._trips = controller, active, trips
 
     @property
     def _run(self) -> "LessonRun | None":
@@ -42,16 +45,22 @@ class MoveUndo:
     def undoes_next(self) -> bool:
         """Whether Ctrl+Z is about a move in a task, and not about an edit such as a bookmark."""
         if self._run is None:
-            return False
+            return self._trips.attempt is not None
         return self._last_action is not None or not self._controller.undo_stack.canUndo()
 
     @property
     def can_undo(self) -> bool:
         """Whether the student has a move to take back."""
+        if self._trips.attempt:
+            return self._controller.undo_stack.canUndo()
         return self._way_back is not None
 
     def undo(self) -> None:
-        """Take back one move, and open the tasks that it has finished. Stored results stay."""
+        """Take back one click, and open the tasks that it has finished. Stored results stay."""
+        if self._trips.attempt:
+            self._controller.undo()
+            self._controller.show_status("")
+            return
         run, back = self._run, self._way_back
         if run is None or back is None:
             return
