@@ -43,9 +43,7 @@ class FoldedLine(WrappingButton):
         sources = (
             block.text if isinstance(block, Prose) else block.linked_text for block in blocks
         )
-        links = (link for source in sources for link, _ in pointers_in(source))
-        self.links = [link for link in links if link.startswith("fact:")]
-        """The claims of the text. Its other links only point at things, which may have left the picture."""
+        self.links = [link for source in sources for link, _ in pointers_in(source)]
         self._mark, self._paragraphs = f"{mark}  ", [*map(native_keys, plain_paragraphs(blocks))]
         self.setProperty("won", is_won(run.current, text.blocks[0]))
         self.setFont(changed_font(self.font(), READING_SCALE))

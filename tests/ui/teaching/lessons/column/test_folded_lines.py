@@ -1,4 +1,4 @@
-"""An earlier text stays whole while it has room and its facts hold."""
+"""An earlier text stays whole while it has room and its links hold."""
 
 import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
@@ -41,12 +41,12 @@ def is_whole(student):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("link", "stays"), [("fact:not crashed(S2)", False), ("timer:S2", True)])
-def test_a_false_fact_folds_a_text_but_a_missing_symbol_does_not(after_a_move, link, stays):
+@pytest.mark.parametrize("link", ["fact:not crashed(S2)", "timer:S2"])
+def test_a_text_is_whole_until_its_link_fails(after_a_move, link):
     student = after_a_move(f"[S2 runs]({link}). ")
     assert is_whole(student)
     crash(student, 2)
-    assert is_whole(student) == stays
+    assert not is_whole(student)
 
 
 def test_a_text_takes_only_the_room_that_the_task_leaves(after_a_move):

@@ -45,7 +45,7 @@ class WordsPointAtWhatIsDrawn(WalkCheck):
 
 
 class WholeTextsHoldAndFit(WalkCheck):
-    """An earlier text that is whole has no false fact, and does not make the column scroll."""
+    """An earlier text that is whole has no stale link, and does not make the column scroll."""
 
     def at_rest(self, _picture):
         run, page = self.window.lessons.run, self.window.panels["lessons"].view._page
@@ -57,7 +57,7 @@ class WholeTextsHoldAndFit(WalkCheck):
         ):
             for link, _ in pointers_in(block.text if is_narration(block) else block.linked_text):
                 pointer = read_pointer(link, run.lesson.servers)
-                if pointer.fact and not pointer_holds(pointer, self.window.stage, run.session):
+                if not pointer_holds(pointer, self.window.stage, run.session):
                     yield f"the text in line {block.line} is whole, but “{link}” is stale"
 
     while_exploring = at_rest
