@@ -212,9 +212,7 @@ class Chronicle:
     def _count_lines(self, items: list[_Item], moment: Moment) -> int:
         if not self.tells_waves:
             return len(items)
-        firsts = [item.milestones[0] for item in items]
-        waves = ((first, self._waves.wave(first.number, first.kind, moment)) for first in firsts)
-        return len({wave.numbers[0] if wave else first.number for first, wave in waves})
+        return self._waves.count((item.milestones[0] for item in items), moment)
 
     def _without_old_counts(self, item: _Item, count: int) -> _Item:
         """If an item tells split votes, keep only those whose numbers still hold after ``count`` events."""

@@ -1,6 +1,7 @@
 """The lines of the chronicle, and how those of one wave become one line."""
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Iterable
+from functools import lru_cache
 
 import attrs
 
@@ -19,16 +20,19 @@ from raftviz.core.session.milestones import (
     Weight,
     role_change,
 )
-from raftviz.core.session.waves import Wave, only_saves, wave_at
+from raftviz.core.session.waves import Wave, only_saves, wave_at, wave_reach
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
-from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 
 _MOST_IN_WAVE = 30
 """After a milestone, the rest of its wave is searched among this number of minor events."""
+
+_CACHED_WAVES = 4_096
+"""Each new milestone lists all lines again, so their waves and their texts are cached."""
 
 _OF_RECEIVERS = frozenset({
     MilestoneKind.VOTE, MilestoneKind.LOG_BEHIND, MilestoneKind.FIRST_COPY, MilestoneKind.COPY,
@@ -72,28 +76,38 @@ class ChronicleLine:
 
 
 class WaveLines:
-    """Joins the lines of each wave of a branch. It remembers the waves that have ended, and their lines."""
+    """Joins the lines of each wave of a branch."""
 
     def __init__(self, milestones: Milestones) -> None:
         self._milestones = milestones
-        self._ended: dict[int, Wave] = {}
-        self._joined: dict[Hashable, ChronicleLine] = {}
+        self._wave_at = lru_cache(_CACHED_WAVES)(wave_at)
+        self._joined_line = lru_cache(_CACHED_WAVES)(_joined_line)
 
-    def wave(self, number: int, kind: MilestoneKind | None, moment: Moment) -> Wave | None:
+    def _wave(self, number: int, kind: MilestoneKind | None, moment: Moment) -> Wave | None:
         """Return the wave of a milestone up to a moment, or None if no further line can join it."""
         if kind is None or kind in _LAST_IN_WAVE:
             return None
-        if (wave := self._ended.get(number)) and wave.end.count <= moment.count:
-            return wave
         after = moment_after(moment, number + 1)
         if after.network.is_whiteboard:
             return None
-        violations = self._milestones.checker.violations_at(moment.branch, moment.count)
-        wave = wave_at(after, {violation.event for violation in violations}, moment.count)
-        newest = self._milestones.newest(moment.branch, moment.count)
-        if wave and newest and newest.number >= wave.end.count:
-            self._ended |= dict.fromkeys(wave.numbers, wave)
-        return wave
+        # Search only as far as necessary, so that later moments repeat the same cached call.
+        until, reach = after.count, wave_reach(moment)
+        while True:
+            until = min(until + 2 * reach, moment.count)
+            violations = self._milestones.checker.violations_at(moment.branch, until)
+            wave = self._wave_at(after, frozenset(found.event for found in violations), until)
+            if wave is None or until == moment.count or wave.end.count + reach <= until:
+                return wave
+
+    def count(self, milestones: Iterable[Milestone], moment: Moment) -> int:
+        """Return the number of lines that these milestones need."""
+        firsts: set[int] = set()
+        wave: Wave | None = None
+        for milestone in milestones:
+            if not wave or milestone.number not in wave.numbers or milestone.kind in _LAST_IN_WAVE:
+                wave = self._wave(milestone.number, milestone.kind, moment)
+            firsts.add(wave.numbers[0] if wave else milestone.number)
+        return len(firsts)
 
     def late_arrivals(self, moment: Moment) -> int:
         """Count the events after the last milestone that can belong to its wave, and so change its line."""
@@ -121,7 +135,7 @@ class WaveLines:
             elif line.number <= last:
                 groups[-1][1].append(line)
             else:
-                wave = self.wave(line.number, line.kind, moment)
+                wave = self._wave(line.number, line.kind, moment)
                 groups.append((wave, [line]))
                 last = wave.numbers[-1] if wave else -1
                 if line.kind is MilestoneKind.COMMIT and line.weight is Weight.DETAIL:
@@ -131,39 +145,36 @@ class WaveLines:
     def _line(self, wave: Wave | None, lines: list[ChronicleLine], moment: Moment) -> ChronicleLine:
         if len(lines) == 1 and not (wave and (wave.numbers[1:] or lines[0].kind in _OF_RECEIVERS)):
             return lines[0]
-        parts = tuple((line.number, line.kind, line.folded) for line in lines)
-        secrecy = moment.secrecy
-        key = wave and wave.numbers, parts, secrecy.hides_conclusions, secrecy.shows_terms
-        if key not in self._joined:
-            self._joined[key] = self._join(wave, lines, moment)
-        return self._joined[key]
+        return self._joined_line(wave, tuple(lines), moment.branch)
 
-    @staticmethod
-    def _join(wave: Wave | None, lines: list[ChronicleLine], moment: Moment) -> ChronicleLine:
-        main = max(lines, key=lambda line: (bool(line.folded), line.weight))
-        phrases, note = [line.phrase for line in lines], main.note
-        if wave and (
-            all(line.kind in _OF_RECEIVERS for line in lines)
-            or len({moment.branch[number].part for number in wave.numbers}) > 1
-        ):
-            phrases = [
-                short_wave_text(Wave(wave.numbers, moment_after(moment, wave.end.count))),
-                *(line.phrase for line in lines if line.kind in _CONCLUSIONS),
-            ]
-        if main.folded and phrases != [main.phrase]:
-            note = ""  # It counts the repetitions of another sentence.
-        is_violation = any(line.is_violation for line in lines)
-        number = wave.main_moment.count - 1 if wave and not is_violation else lines[-1].number
-        sentences = {str(sentence): sentence for phrase in phrases for sentence in phrase.items}
-        return attrs.evolve(
-            main,
-            phrase=paragraph(*sentences.values()),
-            number=number,
-            time_us=moment.branch[number].time_us,
-            note=note,
-            is_violation=is_violation,
-            is_result=any(line.is_result for line in lines),
-        )
+
+def _joined_line(
+    wave: Wave | None, lines: tuple[ChronicleLine, ...], branch: Branch
+) -> ChronicleLine:
+    main = max(lines, key=lambda line: (bool(line.folded), line.weight))
+    phrases, note = [line.phrase for line in lines], main.note
+    if wave and (
+        all(line.kind in _OF_RECEIVERS for line in lines)
+        or len({branch[number].part for number in wave.numbers}) > 1
+    ):
+        phrases = [
+            short_wave_text(wave),
+            *(line.phrase for line in lines if line.kind in _CONCLUSIONS),
+        ]
+    if main.folded and phrases != [main.phrase]:
+        note = ""  # It counts the repetitions of another sentence.
+    is_violation = any(line.is_violation for line in lines)
+    number = wave.main_moment.count - 1 if wave and not is_violation else lines[-1].number
+    sentences = {str(sentence): sentence for phrase in phrases for sentence in phrase.items}
+    return attrs.evolve(
+        main,
+        phrase=paragraph(*sentences.values()),
+        number=number,
+        time_us=branch[number].time_us,
+        note=note,
+        is_violation=is_violation,
+        is_result=any(line.is_result for line in lines),
+    )
 
 
 def short_wave_text(wave: Wave) -> Phrase:

@@ -76,6 +76,8 @@ class StagePoint:
     """Whether each of its sentences tells another change, so that none of them should be cut off."""
     has_several_actors: bool = False
     """Whether it tells a wave in which several servers act."""
+    wave: Wave | None = None
+    """The wave that it tells, as far as this wave is displayed."""
 
     @property
     def phrase(self) -> Phrase:
@@ -99,7 +101,7 @@ def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
     parts = {record.part for record in records if not isinstance(record.event, Lost)}
     point = _told_wave(wave, explained, parts, violations)
     has_several = sum(part > 0 for part in parts) > 1
-    return attrs.evolve(point, has_several_actors=True) if has_several else point
+    return attrs.evolve(point, has_several_actors=has_several, wave=wave)
 
 
 def _told_wave(
@@ -121,7 +123,8 @@ def _told_wave(
         return attrs.evolve(event_point(explained, violations), headline=told)
     actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
     indexes = told.phrase.entries
-    logs = (shown_log(end.state.hosts[actor]) for actor in actors if actor > 0 and indexes)
+    servers = (actor for actor in actors if actor > 0 and indexes)
+    logs = (shown_log(end.history.host_at(end.branch, server, end.count)) for server in servers)
     entries = (
         entry for log in logs for entry in log.slice_with_compacted(min(indexes), max(indexes))
     )

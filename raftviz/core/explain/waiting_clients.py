@@ -25,21 +25,6 @@ _MOST_NAMES = 4
 """A sentence counts the clients if it would have to name more than this number."""
 
 
-class WaitingNoteCache:
-    """Finds the ``waiting_note`` once for each event, instead of once for each frame."""
-
-    def __init__(self) -> None:
-        self._key: object = None
-        self._note = ""
-
-    def at(self, moment: Moment) -> str:
-        """Return the note of a moment."""
-        key = moment.branch, moment.count, moment.secrecy, moment.staging
-        if key != self._key:
-            self._key, self._note = key, waiting_note(moment)
-        return self._note
-
-
 def waiting_note(moment: Moment) -> str:
     """If the servers have done all that they can, say why clients still wait. Otherwise return an empty text."""
     clients = [client for client in moment.state.clients.values() if client.operation]

@@ -13,7 +13,7 @@ import attrs
 
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.core.session import selection
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session

@@ -6,14 +6,14 @@ along the events that already exist. One history can have several cursors.
 
 import itertools
 import time
-from collections.abc import Callable, Mapping
-from functools import partial
-from typing import Any
+from collections.abc import Callable
+from functools import lru_cache, partial
 
 import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimulator
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.news import (
@@ -31,18 +31,7 @@ from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
-from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US
-from raftviz.core.sim.world import World
-
-MAX_EVENTS_A_TICK = 3_000
-"""The maximum number of events simulated in one frame, so that the window stays responsive.
-
-If a frame needs more events, playback is slower than the speed that the user has chosen.
-"""
-
-_EVENT_S = 30e-6
-"""The time in seconds in which an event is usually simulated."""
 
 _SEARCH_S = 1.0
 """The maximum time in seconds to search for an event if the cluster uses the user's own rules."""
@@ -61,7 +50,7 @@ class SimultaneousEvents:
     more: bool
 
 
-class HistoryCursor:
+class HistoryCursor(BranchSimulator):
     """The position in a history that the window shows. Users can move this position forward and back.
 
     ``moment`` is the state of the cluster at this position. At the end of a branch, the cursor can
@@ -69,16 +58,12 @@ class HistoryCursor:
     """
 
     def __init__(self, history: History, checker: Checker) -> None:
-        self.history = history
-        self.checker = checker
-        self.branch = history.root
+        super().__init__(history, checker)
         self.count = 0
         self.spoilers = SpoilerGuard()
         self.replacement_branches: dict[int, Branch] = {}
         """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
         """
-        self.waits_before: Callable[[World], bool] | None = None
-        """A function that returns whether the simulation must stop just before its next event."""
         self.stop_context: Callable[[], StopContext] = StopContext
         """A function that returns what the open lesson is about at the displayed position."""
         self.has_passed_events = False
@@ -86,10 +71,11 @@ class HistoryCursor:
         self._rests_at: Cursor | None = None
         self._time_us = 0.0
         self._milestones = Milestones(history, checker)
-        self._quiet_at: tuple[Moment, bool] | None = None
+        self._has_news_ahead = lru_cache(maxsize=1)(
+            lambda moment, is_news, _tells_waves: any(map(is_news, moments_ahead(moment)))
+        )
+        self._wave_at = lru_cache(maxsize=1)(wave_at)
         self._stepped_to: Cursor | None = None
-        self._worlds: dict[int, World] = {}
-        """The simulated cluster at the end of each branch, by the number of the branch."""
 
     def second_cursor(self) -> "HistoryCursor":
         """Return a new cursor at the same position of the same history. It can move independently."""
@@ -164,7 +150,8 @@ class HistoryCursor:
         """Return the wave of the last event before a moment, as far as it is displayed, or None."""
         if not self.tells_waves or moment.network.is_whiteboard:
             return None
-        return wave_at(moment, {violation.event for violation in self.violations}, self.count)
+        violating = frozenset(violation.event for violation in self.violations)
+        return self._wave_at(moment, violating, self.count)
 
     @property
     def told_moment(self) -> Moment:
@@ -179,14 +166,20 @@ class HistoryCursor:
         return self.milestones.told_moment(self.moment)
 
     @property
-    def is_recording(self) -> bool:
-        """Whether the history was read from a recording, and so cannot be changed."""
-        return self.history.is_recording
-
-    @property
     def at_end(self) -> bool:
         """Whether the displayed position is after the last event of the branch."""
         return self.count == len(self.branch)
+
+    @property
+    def next_us(self) -> int:
+        """The time of the next event after the displayed position, or ``NEVER`` if there is none."""
+        return self.next_new_us if self.at_end else self.branch[self.count].time_us
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the cursor is just before an event that ``waits_before`` does not let happen."""
+        is_due = self.waits_before is not None and self.at_end and self.next_us <= self._time_us
+        return is_due and self._waits(self._world())
 
     @property
     def at_this_instant(self) -> SimultaneousEvents:
@@ -234,13 +227,6 @@ class HistoryCursor:
         """Whether the displayed position is on the whiteboard."""
         return self.history.network_at(self.branch, self.count).is_whiteboard
 
-    @property
-    def last_rest_us(self) -> int:
-        """If the branch ends on the whiteboard and waits for a move, the time of this move. Otherwise ``NEVER``."""
-        if self.is_recording or not self._world().is_resting:
-            return NEVER
-        return self.branch.time_at(len(self.branch)) + REST_US
-
     def finish_move(self) -> None:
         """On the whiteboard, go to the position in which the current move comes to rest."""
         if not self.is_on_whiteboard:
@@ -268,15 +254,7 @@ class HistoryCursor:
         """Whether the cursor is at the end of a branch with a clock, and the simulation would add no news."""
         if not self.at_end or self.is_recording or self.is_on_whiteboard or self._involves_user:
             return False
-        basis = self.moment, self.tells_waves
-        if basis != self._quiet_at and not any(map(self.is_news, moments_ahead(self.moment))):
-            self._quiet_at = basis
-        return basis == self._quiet_at
-
-    @property
-    def _involves_user(self) -> bool:
-        """Whether the next events depend on the user's decisions or rules, so that they cannot be tried aside."""
-        return self.waits_before is not None or bool(self.history.own_rules)
+        return not self._has_news_ahead(self.moment, self.is_news, self.tells_waves)
 
     @property
     def most_skipped(self) -> int:
@@ -415,99 +393,3 @@ class HistoryCursor:
         self.count = count
         self._time_us = float(self.branch.time_at(count))
         self._stepped_to, self.has_passed_events = self.cursor, False
-
-    # Simulate new events
-
-    def simulate_until(self, time_us: float, most: int = MAX_EVENTS_A_TICK) -> float:
-        """Simulate the branch up to a time. The window still shows the same position.
-
-        Simulate at most ``most`` events. Return the time that was reached. If the cluster uses the user's
-        own rules, each event takes longer, so simulate fewer events.
-        """
-        if time_us < self.end_of(self.branch):
-            return time_us
-        if self.is_recording:
-            return float(self.end_of(self.branch))
-        world, until_s = self._world(), self._deadline(most * _EVENT_S)
-        for _ in range(most):
-            if world.next_us() > time_us:
-                # No more events happen up to this time. So only set the clock of the cluster to
-                # this time.
-                world.run_until(int(time_us))
-                return time_us
-            if self.waits_before is not None and self._waits(world):
-                break
-            world.step()
-            if until_s < NEVER and time.monotonic() > until_s:
-                break
-        return float(world.time_us)
-
-    def _deadline(self, limit_s: float) -> float:
-        """Return the real time until which the cursor can simulate events, in seconds.
-
-        Only clusters with the user's own rules have a time limit, so that the window can react.
-        """
-        return time.monotonic() + limit_s if self.history.own_rules else NEVER
-
-    def simulate_next(self) -> Record | None:
-        """Simulate one event at the end of the branch, and return this event. The cursor does not move.
-
-        If no event can happen, for example in a recording, return None.
-        """
-        if self.is_recording:
-            return None
-        world = self._world()
-        return None if self._waits(world) else world.step()
-
-    def _waits(self, world: World) -> bool:
-        """If the next event must not happen yet, move the clock of the cluster to it and return True."""
-        if self.waits_before is None or not self.waits_before(world):
-            return False
-        world.run_until_before(world.next_us())
-        return True
-
-    @property
-    def is_waiting(self) -> bool:
-        """Whether the cursor is just before an event that ``waits_before`` does not let happen."""
-        is_due = self.waits_before is not None and self.at_end and self.next_us <= self._time_us
-        return is_due and self._waits(self._world())
-
-    def set_own_rules(self, rules: Mapping[str, Callable[..., Any]]) -> None:
-        """Use the functions in ``rules`` for all new events, instead of the rules with the same names."""
-        self.history.own_rules = rules
-        for world in self._worlds.values():
-            world.update_rules()
-
-    def end_of(self, branch: Branch) -> int:
-        """Return the time up to which a branch is simulated."""
-        world = self._worlds.get(branch.number)
-        recorded = branch.time_at(len(branch))
-        return max(recorded, world.time_us if world else 0, branch.forked_us)
-
-    @property
-    def next_us(self) -> int:
-        """The time of the next event after the displayed position, or ``NEVER`` if there is none."""
-        return self.next_new_us if self.at_end else self.branch[self.count].time_us
-
-    @property
-    def next_new_us(self) -> int:
-        """The time of the next event that the simulation will add, or ``NEVER`` if there is none."""
-        return NEVER if self.is_recording else self._world().next_us()
-
-    @property
-    def settled_us(self) -> int:
-        """The time up to which the branch is complete. New events can only happen later."""
-        end = self.end_of(self.branch)
-        return end - 1 if self.next_new_us <= end else end
-
-    def _world(self) -> World:
-        """Return the simulated cluster at the end of the branch."""
-        world = self._worlds.get(self.branch.number)
-        return world or self.use_world(World.at(self.history, self.branch))
-
-    def use_world(self, world: World) -> World:
-        """Show the branch of a world, and let only this world add its events from now on."""
-        world.watcher = self.checker
-        self.branch = world.branch
-        self._worlds[self.branch.number] = world
-        return world

@@ -15,7 +15,8 @@ import attrs
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side, align_events
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import SpeedLimits
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK, HistoryCursor
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
+from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.moves import actions_until
 from raftviz.core.session.session import Session
 from raftviz.core.session.steps import step_over_move

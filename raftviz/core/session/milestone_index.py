@@ -124,6 +124,10 @@ class Milestones:
         """Return whether a question about ``count`` events needs to read only a few more of them."""
         return self._indexes.unread(branch, count) <= READ_AT_ONCE
 
+    def is_read(self, branch: Branch, count: int) -> bool:
+        """Return whether the first ``count`` events have been read."""
+        return not self._indexes.unread(branch, count)
+
     def read_on(self, branch: Branch) -> None:
         """Read the next part of a long branch."""
         self._indexes.read_on(branch, READ_AT_ONCE)

@@ -9,6 +9,7 @@ The grouping depends only on the run. Therefore, steps in both directions stop a
 
 from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
+from typing import NamedTuple
 
 import attrs
 
@@ -38,6 +39,11 @@ _Source = tuple[int, str]
 """The number of the event that has caused a wave, and which of its effects the wave contains."""
 
 
+class _News(NamedTuple):
+    number: int
+    record: Record
+
+
 @attrs.frozen
 class Wave:
     """The ``numbers`` of the news in a wave, in order. ``end`` is the moment after them, or after a violation."""
@@ -49,8 +55,8 @@ class Wave:
     def main_moment(self) -> Moment:
         """The moment after the last event that has done more than finish a disk write."""
         branch = self.end.branch
-        deciding = (number for number in self.numbers if not only_saves(branch[number]))
-        return moment_after(self.end, max(deciding, default=self.numbers[-1]) + 1)
+        deciding = (number for number in reversed(self.numbers) if not only_saves(branch[number]))
+        return moment_after(self.end, next(deciding, self.numbers[-1]) + 1)
 
 
 def is_wave_news(moment: Moment) -> bool:
@@ -70,7 +76,7 @@ def ends_wave(moment: Moment) -> bool:
         return False
     if moment.history.own_rules:  # They cannot run aside, so each of their events is a wave.
         return True
-    following = _first_news(islice(_ahead(moment), _reach(moment)))
+    following = _first_news(islice(_ahead(moment), wave_reach(moment)))
     return following is None or not continues_wave(moment.count - 1, following)
 
 
@@ -81,45 +87,59 @@ def wave_at(moment: Moment, violating: Collection[int] = (), until: int = 0) -> 
     """
     if not is_wave_news(moment):
         return _interrupted_wave(moment, violating) if moment.count - 1 in violating else None
-    numbers, first, end = [moment.count - 1], moment, moment
-    source = _source(moment.count - 1, moment)
-    while earlier := _adjacent_news(source, first, _earlier(first, since=source[0])):
-        if _is_parted(earlier, first, violating) or not continues_wave(earlier.count - 1, first):
+    number, record = moment.count - 1, moment.branch[moment.count - 1]
+    source = _source(number, record, moment)
+    news = [_News(number, record)]
+    for earlier in _adjacent_news(source, moment, _earlier(moment, since=source[0])):
+        if not _joins(earlier, news[0], moment, violating):
             break
-        numbers.insert(0, earlier.count - 1)
-        first = earlier
-    while later := _adjacent_news(source, end, range(end.count, until)):
-        if _is_parted(end, later, violating) or not continues_wave(numbers[-1], later):
+        news.insert(0, earlier)
+    for later in _adjacent_news(source, moment, range(moment.count, until)):
+        if not _joins(news[-1], later, moment, violating):
             break
-        numbers.append(later.count - 1)
-        end = later
-    return Wave(tuple(numbers), end)
+        news.append(later)
+    return Wave(tuple(number for number, _ in news), moment_after(moment, news[-1].number + 1))
 
 
 def _interrupted_wave(moment: Moment, violating: Collection[int]) -> Wave | None:
     """Return the wave that would go on, if the last event had not exceeded the time limit of a property."""
-    earlier = _first_news(_after(moment, _earlier(moment)[: _reach(moment)]))
-    if earlier is None or _is_parted(earlier, moment, violating) or ends_wave(earlier):
+    earlier = _first_news(_after(moment, _earlier(moment)[: wave_reach(moment)]))
+    if (
+        earlier is None
+        or _is_parted(earlier.count - 1, moment.count - 1, violating)
+        or ends_wave(earlier)
+    ):
         return None
     wave = wave_at(earlier, violating)
     return wave and Wave(wave.numbers, moment)
 
 
-def _is_parted(earlier: Moment, later: Moment, violating: Collection[int]) -> bool:
-    return any(earlier.count <= number + 1 < later.count for number in violating)
+def _is_parted(earlier: int, later: int, violating: Collection[int]) -> bool:
+    return any(earlier <= number < later for number in violating)
 
 
 def continues_wave(number: int, later: Moment) -> bool:
     """Return whether the news before a moment joins the wave of the previous news, which has this ``number``."""
-    branch, next_number = later.branch, later.count - 1
-    record, following = branch[number], branch[next_number]
-    if later.history.own_rules or next_number - number > _reach(later):
+    news, following = (_News(at, later.branch[at]) for at in (number, later.count - 1))
+    return (
+        following.number - number <= wave_reach(later)
+        and _source(*news, later) == _source(*following, later)
+        and _joins(news, following, later)
+    )
+
+
+def _joins(news: _News, following: _News, moment: Moment, violating: Collection[int] = ()) -> bool:
+    """Return whether a wave goes on between two adjacent news of the same source."""
+    number, record = news
+    if (
+        moment.history.own_rules
+        or _is_by_user(record)
+        or _is_parted(number, following.number, violating)
+    ):
         return False
-    if _is_by_user(record) or _source(number, later) != _source(next_number, later):
-        return False
-    if isinstance(following.event, Wrote) and following.cause == number:
+    if isinstance(following.record.event, Wrote) and following.record.cause == number:
         return True
-    decision = branch[record.cause] if ends_short_write(record, later) else record
+    decision = moment.branch[record.cause] if ends_short_write(record, moment) else record
     return not (_is_result(record) or _is_result(decision))
 
 
@@ -129,13 +149,12 @@ def only_saves(record: Record) -> bool:
     return is_write and all(because.reason is ALREADY_DURABLE for because in record.because)
 
 
-def _source(number: int, moment: Moment) -> _Source:
+def _source(number: int, record: Record, moment: Moment) -> _Source:
     """Return a value that is equal for the events that can share a wave."""
-    record = moment.branch[number]
     match record.event:
         case Wrote(failed=False) if record.cause >= 0:
             # The writes of slow disks are a wave of their own.
-            source = _source(record.cause, moment)
+            source = _source(record.cause, moment.branch[record.cause], moment)
             return (
                 source
                 if ends_short_write(record, moment)
@@ -165,7 +184,8 @@ def _is_result(record: Record) -> bool:
     return old.log is not new.log and bool(deleted_entries(old, new))
 
 
-def _reach(moment: Moment) -> int:
+def wave_reach(moment: Moment) -> int:
+    """Return the number of events after a wave among which further news can still join it."""
     return _MOST_BETWEEN * moment.history.settings.servers
 
 
@@ -173,16 +193,32 @@ def _first_news(moments: Iterable[Moment]) -> Moment | None:
     return next(filter(is_wave_news, moments), None)
 
 
-def _adjacent_news(source: _Source, moment: Moment, numbers: range) -> Moment | None:
-    """Return the first news among these events, if it has this source. Sources are faster to find than news."""
+def _adjacent_news(source: _Source, moment: Moment, numbers: range) -> Iterator[_News]:
+    """Yield the news of a source among these events, until other news or a long gap interrupts it.
+
+    Sources are faster to find than news, so other events are only checked if they lie inside the wave.
+    """
     passed: list[int] = []
-    for number in numbers[: _reach(moment)]:
-        passed.append(number)
-        if _source(number, moment) == source:
-            if news := _first_news(_after(moment, passed)):
-                return news if news.count == number + 1 else None
-            passed = []
-    return None
+    reach, last = wave_reach(moment), moment.count - 1
+    for number in numbers:
+        if abs(number - last) > reach:
+            return
+        record = moment.branch[number]
+        if not (_can_follow(source, number, record) and _source(number, record, moment) == source):
+            passed.append(number)
+        elif is_wave_news(moment_after(moment, number + 1)):
+            if _first_news(_after(moment, passed)):
+                return
+            yield _News(number, record)
+            passed, last = [], number
+
+
+def _can_follow(source: _Source, number: int, record: Record) -> bool:
+    """Return False if a message alone shows that it has another source, so that no cause must be read."""
+    cause, effects = source
+    if not isinstance(record.event, Delivered | Lost) or effects == "responses":
+        return True
+    return cause in (number, record.event.flight.cause)
 
 
 def _earlier(moment: Moment, since: int = 0) -> range:

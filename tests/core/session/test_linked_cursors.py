@@ -12,8 +12,8 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.edits import delete_branch
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Edit

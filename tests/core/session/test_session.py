@@ -8,8 +8,8 @@ import pytest
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.event_search import ImportantEventSearch
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.playback import LONGEST_TICK_S, SPEEDS, Playback, speed_text
 from raftviz.core.session.session import Session

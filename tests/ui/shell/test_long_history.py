@@ -21,10 +21,7 @@ pytestmark = pytest.mark.slow
 AT_ONCE = 100
 """The number of events that each panel reads at once in these tests."""
 
-FOR_WAVES = 1_600
-"""The reads for telling the few waves of this history. They do not grow with its quiet part."""
-
-MOST_IN_A_TURN = 8 * AT_ONCE + FOR_WAVES
+MOST_IN_A_TURN = 8 * AT_ONCE
 """The window can show several panels, and each panel can also read the events around the displayed
 time.
 """
@@ -66,7 +63,7 @@ class EventCounter:
 def session() -> Session:
     """A recording in which nothing important happens after the first election."""
     session = Session.of_settings(Settings(seed=4))
-    session.advance_to(ms(60_000), most=30_000)
+    session.advance_to(ms(20_000), most=10_000)
     assert len(session.branch) > 4 * MOST_IN_A_TURN
     session.history.recording = Recording({}, frozenset(), complete=True)
     return session
@@ -98,7 +95,6 @@ def test_the_window_opens_a_long_history_in_small_parts(
     assert person.window.panels["story"].view.list.rows
 
 
-@pytest.mark.long
 def test_each_panel_reads_a_long_history_in_small_parts(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -84,7 +84,8 @@ def wave_statements(wave: Wave) -> list[WaveStatement]:
     If several servers share an outcome, one of them can have changed its role or term for it. This comes first.
     """
     statements = [*_in_order_of_events(wave)]
-    if len({wave.end.branch[number].part for number in wave.numbers}) > 1:
+    parts = (wave.end.branch[number].part for number in wave.numbers)
+    if any(map(_only_follows, statements)) and len(set(parts)) > 1:
         statements.sort(key=lambda statement: not _only_follows(statement))
     return statements
 
@@ -121,7 +122,7 @@ def _in_order_of_events(wave: Wave) -> Iterator[WaveStatement]:
             yield finished_statement(record.part, text, {"reset": True})
         elif only_saves(record):
             yield from _saved(record, before, after)
-        elif not _is_summed_up(number, wave):
+        elif not _is_summed_up(number, record, wave):
             yield from _of_server(moment, wave.end, milestone)
         if milestone and _is_known(record) and (conclusion := _conclusion(milestone, moment)):
             yield finished_statement(record.part, conclusion)
@@ -157,13 +158,13 @@ def _is_reset(record: Record, before: Host, after: Host) -> bool:
     return loses_data or (before.status is CRASHED) != (after.status is CRASHED)
 
 
-def _is_summed_up(number: int, wave: Wave) -> bool:
-    branch = wave.end.branch
-    later = [branch[other] for other in wave.numbers if other > number]
+def _is_summed_up(number: int, record: Record, wave: Wave) -> bool:
+    later = [other for other in wave.numbers if other > number]
     return all(
-        "exception" not in because.values
-        and any(record.has(*_SUMMED_UP_BY.get(because.reason, ())) for record in later)
-        for because in branch[number].because
+        because.reason in _SUMMED_UP_BY
+        and "exception" not in because.values
+        and any(wave.end.branch[other].has(*_SUMMED_UP_BY[because.reason]) for other in later)
+        for because in record.because
     )
 
 

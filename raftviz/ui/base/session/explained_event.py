@@ -1,6 +1,7 @@
 """Chooses the event that the text below the stage explains."""
 
 from collections.abc import Callable, Sequence
+from functools import lru_cache
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
@@ -15,7 +16,7 @@ from raftviz.core.explain.point import (
 )
 from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.explain.waiting_clients import WaitingNoteCache, waiting_reasons
+from raftviz.core.explain.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.news import age_us
@@ -52,16 +53,19 @@ class ExplainedEventFollower(QObject):
         self._rest: object = None
         """While raftviz rests, everything on which its point depends."""
         self._resting_point: StagePoint | None = None
-        self._last_wave: tuple[object, StagePoint] | None = None
+        self._worded_point = lru_cache(maxsize=1)(
+            lambda wave, violations, _wording: wave_point(wave, violations)
+        )
         self._asked: tuple[Argument, Moment] | None = None
         """The argument that the user has asked for, and when."""
         self._waiting = ""
         """Why clients wait, if this replaces the sentence about the event."""
-        self._notes = WaitingNoteCache()
         self._quiet_at: Cursor | None = None
+        """The position at which a step of the user has found no more news."""
         self._viewpoint: Viewpoint | None = None
+        self._is_reading = False
+        """Whether too many milestones up to the displayed time are unread, after a long jump."""
         self._reader = QTimer(self, interval=0)
-        """Runs while the milestones up to the displayed time are read, after a long jump."""
         self._reader.timeout.connect(self._read_milestones)
         self._held_event.follow(player.session, 0.0)  # a saved session does not begin at its start
 
@@ -76,7 +80,7 @@ class ExplainedEventFollower(QObject):
         session = self._player.session
         if self._asked:
             return argument_point(*self._asked)
-        if self._reader.isActive():
+        if self._is_reading:
             return event_point(session.moment, session.violations)
         point = self._resting_point or shown_point(
             session, self._held_moment, self.caption, self._wave_point
@@ -89,10 +93,8 @@ class ExplainedEventFollower(QObject):
     def _wave_point(self, wave: Wave, violations: Sequence[Violation]) -> StagePoint:
         """Return the point of a wave. It is kept, because each frame asks for it."""
         history = wave.end.history
-        basis = wave, [*violations], wave.end.naming, history.hidden_variants, history.is_bug_hunt
-        if self._last_wave is None or self._last_wave[0] != basis:
-            self._last_wave = basis, wave_point(wave, violations)
-        return self._last_wave[1]
+        wording = wave.end.naming, history.hidden_variants, history.is_bug_hunt
+        return self._worded_point(wave, tuple(violations), wording)
 
     def note_quiet(self) -> None:
         """After a step has found no more news, tell why clients wait."""
@@ -104,7 +106,7 @@ class ExplainedEventFollower(QObject):
         if self._quiet_at and self._quiet_at == session.cursor:
             return waiting_reasons(session.moment)
         self._quiet_at = None
-        note = self._notes.at(session.moment)
+        note = waiting_note(session.moment)
         return note if note and age_us(self._held_moment, session.moment) > _OLD_NEWS_US else ""
 
     @property
@@ -126,13 +128,13 @@ class ExplainedEventFollower(QObject):
 
     @property
     def _held_moment(self) -> Moment:
-        if self._reader.isActive() or self._player.session.spoilers.secrecy.hides_cluster:
+        if self._is_reading or self._player.session.spoilers.secrecy.hides_cluster:
             return self._player.session.moment
         return self._held_event.moment(self._player.session)
 
     def follow(self) -> None:
         """Choose the event for the displayed time."""
-        session, was_reading = self._player.session, self._reader.isActive()
+        session, was_reading = self._player.session, self._is_reading
         if self.caption == DECISION_CAPTION and not session.spoilers.secrecy.hides_cluster:
             self.caption = ""
         asked = self._asked
@@ -147,11 +149,11 @@ class ExplainedEventFollower(QObject):
         has_other_rest, self._rest = rest != self._rest, rest
         if has_other_rest:
             self._resting_point = None
-        if not session.milestones.is_near(session.branch, session.count):
+        self._is_reading = not session.milestones.is_near(session.branch, session.count)
+        if self._is_reading:
             self._reader.start()
             self.changed.emit()
             return
-        self._reader.stop()
         viewpoint = session.spoilers.secrecy.viewpoint
         is_deciding, self._viewpoint = viewpoint or self._viewpoint, viewpoint
         has_other_event = self._held_event.follow(session, self._player.clock())
@@ -163,10 +165,13 @@ class ExplainedEventFollower(QObject):
             self.changed.emit()
 
     def _read_milestones(self) -> None:
+        """Read the next part. Updating the panels gets its own turn of the event loop."""
         session = self._player.session
-        session.milestones.read_on(session.branch)
-        if session.milestones.is_near(session.branch, session.count):
+        if session.milestones.is_read(session.branch, session.count):
+            self._reader.stop()
             self._refresh()
+        else:
+            session.milestones.read_on(session.branch)
 
     def stop(self) -> None:
         """Stop reading in the background."""

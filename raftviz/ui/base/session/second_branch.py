@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QUndoCommand, QUndoStack
 
 from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Edit

@@ -1,10 +1,18 @@
 """The list of *History*, which paints its rows and reports clicks and keys."""
 
-from itertools import takewhile
-from operator import eq
+from functools import lru_cache
+from typing import NamedTuple
 
 from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QPainter
+from PySide6.QtGui import (
+    QColor,
+    QFont,
+    QFontMetrics,
+    QKeyEvent,
+    QMouseEvent,
+    QPaintDevice,
+    QPainter,
+)
 from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
 from raftviz.system.platforms.keyboard import native_keys
@@ -28,6 +36,39 @@ _INSIDE = frozenset(
 
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _DELETE = (Qt.Key.Key_Delete, Qt.Key.Key_Backspace)
+
+_SMALL = 0.9
+_CACHED_ROWS = 4_096
+
+
+class _RowStyle(NamedTuple):
+    """All that the size of a row depends on, except its content. The longest margin has ``digits`` digits."""
+
+    width: int
+    digits: int
+    font: QFont
+    device: QPaintDevice
+    dpi: int
+
+
+def _row_parts(row: Row, top: int, style: _RowStyle, reason_height: int = 0) -> _Parts:
+    metrics = QFontMetrics(style.font, style.device)
+    small = QFontMetrics(changed_font(style.font, _SMALL), style.device)
+    is_inside, height = row.kind in _INSIDE, metrics.height()
+    left = _BAR + _GAP + (3 if is_inside else small.horizontalAdvance("0" * style.digits) + _GAP)
+    width = height * 3 // 4 if row.is_line else _PADDING
+    arrow = QRect(style.width - width - 2, top, width, height)
+    width = small.horizontalAdvance(row.link) + _GAP if row.link else 0
+    link = QRect(arrow.left() - width, top, width, height)
+    room = QRect(left, top, max(1, link.left() - left), 10_000)
+    text, note = QRect(room), QRect(room)
+    if row.kind is Kind.REASON:
+        text.setHeight(reason_height)
+    else:
+        text.setHeight(metrics.boundingRect(room, _WRAPPED, row.text).height())
+    note.moveTop(text.bottom() + 1)
+    note.setHeight(small.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
+    return text, note, link, arrow
 
 
 class _RowDelegate(QStyledItemDelegate):
@@ -116,8 +157,7 @@ class HistoryList(QListWidget):
         self.theme = LIGHT
         self._reason_row = -1
         self._digits = 0
-        self._parts: dict[int, _Parts] = {}
-        self._parts_of: object = None
+        self._row_parts = lru_cache(_CACHED_ROWS)(_row_parts)
         self._explanation = explanation
         explanation.setParent(self.viewport())
         explanation.hide()
@@ -140,7 +180,7 @@ class HistoryList(QListWidget):
     @property
     def small_font(self) -> QFont:
         """The font of times, notes and links."""
-        return changed_font(self.font(), 0.9)
+        return changed_font(self.font(), _SMALL)
 
     @property
     def current(self) -> Row | None:
@@ -150,36 +190,19 @@ class HistoryList(QListWidget):
     def parts(self, at: int) -> _Parts:
         """Return the rectangles of the text, the note, the link and the arrow within a row.
 
-        They are kept, because Qt asks for all heights after each new row. Do not change them.
+        They are cached, because Qt asks for all heights after each new row. Do not change them.
         """
-        basis = self.viewport().width(), self.font(), self.logicalDpiY(), self._digits
-        if basis != self._parts_of:
-            self._parts, self._parts_of = {}, basis
-        if at not in self._parts or self.rows[at].kind is Kind.REASON:
-            self._parts[at] = self._measured_parts(at)
-        return self._parts[at]
-
-    def _measured_parts(self, at: int) -> _Parts:
-        row, metrics, small = self.rows[at], self.fontMetrics(), QFontMetrics(self.small_font, self)
-        is_inside, height = row.kind in _INSIDE, metrics.height()
-        left = (
-            _BAR + _GAP + (3 if is_inside else small.horizontalAdvance("0" * self._digits) + _GAP)
-        )
+        row = self.rows[at]
         has_no_line = row.kind is Kind.REASON and self.open_row < 0
         top = _PADDING + (_GAP if at and (has_no_line or row.term != self.rows[at - 1].term) else 0)
-        width = height * 3 // 4 if row.is_line else _PADDING
-        arrow = QRect(self.viewport().width() - width - 2, top, width, height)
-        width = small.horizontalAdvance(row.link) + _GAP if row.link else 0
-        link = QRect(arrow.left() - width, top, width, height)
-        room = QRect(left, top, max(1, link.left() - left), 10_000)
-        text, note = QRect(room), QRect(room)
+        style = _RowStyle(
+            self.viewport().width(), self._digits, self.font(), self, self.logicalDpiY()
+        )
+        parts = self._row_parts(row, top, style)
         if row.kind is Kind.REASON:
-            text.setHeight(self._explanation.label.heightForWidth(room.width()))
-        else:
-            text.setHeight(metrics.boundingRect(room, _WRAPPED, row.text).height())
-        note.moveTop(text.bottom() + 1)
-        note.setHeight(small.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
-        return text, note, link, arrow
+            height = self._explanation.label.heightForWidth(parts[0].width())
+            return _row_parts(row, top, style, height)
+        return parts
 
     def show_rows(self, rows: list[Row], count: int, told: int, open_row: int) -> None:
         """Show these rows after ``count`` events, and mark the last line among the first ``told`` events."""
@@ -201,8 +224,6 @@ class HistoryList(QListWidget):
         while self.count() > len(rows):
             self.takeItem(self.count() - 1)
         self.rows, self.present_row = rows, present
-        unchanged = sum(takewhile(bool, map(eq, rows, old)))
-        self._parts = {at: parts for at, parts in self._parts.items() if at < unchanged}
         self.open_row, self._reason_row = open_row, reason
         if rows != old:
             self._name_items(old)

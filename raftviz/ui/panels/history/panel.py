@@ -1,28 +1,23 @@
 """The panel *History*: one list of what has happened, in which each line leads to its event and opens."""
 
 from bisect import bisect_right
-from collections.abc import Hashable, Iterator
+from collections.abc import Iterator
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QAction, QContextMenuEvent
 
 from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
-from raftviz.core.explain.chronicle_lines import ChronicleLine
-from raftviz.core.explain.hidden_ideas import shown_chronicle
+from raftviz.core.explain.chronicle import MOST_LINES
 from raftviz.core.explain.outcomes import explained_count
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.bookmarks import Bookmark
-from raftviz.core.session.branch_tree import shape_of
-from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.session.waves import Wave, wave_at
-from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.session.waves import Wave
+from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -34,16 +29,13 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.history.branch_controller import BranchController
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.list import HistoryList
+from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.panels.history.rows import (
     Kind,
     Row,
     explained_event,
-    history_rows,
     line_of,
-    mark_rows,
-    move_rows,
     wave_rows,
-    with_news,
 )
 from raftviz.ui.stage.caption.widget import Caption
 
@@ -65,21 +57,12 @@ class HistoryView(View):
         self._caption = context.get(Caption)
         self._position: tuple[Branch, int] | None = None
         """The branch and the number of events for which the rows were made."""
-        self._chronicle: Chronicle | None = None
-        self._reached: dict[Branch, int] = {}
-        """For each branch, the largest number of events that was displayed."""
-        self._unfolded: set[Hashable] = set()
-        self._most = MOST_LINES
-        self._board_count: int | None = None
-        """The position on the whiteboard, where the row of a move grows with its events."""
-        self._told: list[ChronicleLine] | None = None
-        """The lines from which the rows were made."""
+        self._model = HistoryModel()
         self._rows: list[Row] = []
-        self._marked: tuple[object, list[Row], int] | None = None
-        """The last result of ``_marked_rows``, after all that it depends on."""
-        self._moves: list[Row] = []
-        self._marks: list[Row] = []
-        self._listed: tuple[object, ...] = ()
+        """The rows without an explanation. They include a line for the caption."""
+        self._marked_point: StagePoint | None = None
+        self._told_count = 0
+        """The last line among this number of events is marked."""
         self._is_seen = False
         self._selected_before: object = None
         self._followed: object = None
@@ -207,96 +190,34 @@ class HistoryView(View):
 
     def show_session(self, session: Session) -> None:
         """List the displayed branch, and mark the line of the displayed time."""
-        moment, history = session.moment, session.history
-        last = next(moment.branch.act_numbers(0, moment.known_count), -1)
-        shape = shape_of(history, session.known_bookmarks, 0)
-        lines = self._lines(session)
-        reached = min(self._reached[session.branch], moment.known_count)
-        last_seen = next(moment.branch.act_numbers(0, reached), -1)
-        # When the last move ends, its title says what it did.
-        has_ended = rests(moment_after(moment, moment.known_count))
-        listed = moment.branch, last, last_seen, has_ended, shape, moment.secrecy
-        if listed != self._listed:
-            self._listed, self._told = listed, None
-            self._moves, self._marks = [*move_rows(moment, reached)], [*mark_rows(session)]
-            self.branch_name.setText(f"Branch “{branch_title(history, moment.branch)}”")
-            self.branch_name.setVisible(any(row.kind is Kind.FORK for row in self._marks))
-        self.empty.setText(READING if lines is None else EMPTY)
-        board_count = moment.count if moment.network.is_whiteboard else None
-        if lines is None or lines is not self._told or board_count != self._board_count:
-            self._told, self._board_count = lines, board_count
-            self._rows = history_rows(moment, lines or [], self._moves, self._marks)
-        self._position = moment.branch, moment.count
+        if self._model.update(session):
+            self.branch_name.setText(f"Branch “{branch_title(session.history, session.branch)}”")
+            self.branch_name.setVisible(self._model.has_forks)
+        self.empty.setText(READING if self._model.is_reading else EMPTY)
+        self._position = session.branch, session.count
+        self._mark_caption(session)
         self.explanation.show_session(session)
         if not session.playback.playing:
             self._share_column()
         self._show_rows()
 
-    def _lines(self, session: Session) -> list[ChronicleLine] | None:
-        """Return the chronicle, with the later lines that lead back. Return None until the events are read."""
-        chronicle, moment, branch = self._chronicle, session.moment, session.branch
-        if chronicle is None or chronicle.milestones is not session.milestones:
-            chronicle, self._reached = None, {}
-        # The lines of the clock stay the same while the whiteboard is displayed.
-        has_author = session.staging.is_lesson or session.staging.is_slide
-        tells_waves = not has_author if session.is_on_whiteboard else session.tells_waves
-        tells_waves = tells_waves and not moment.secrecy.hides_explanations
-        if (
-            chronicle is None
-            or chronicle.branch is not branch
-            or chronicle.tells_waves != tells_waves
-        ):
-            chronicle = self._chronicle = Chronicle(
-                session.milestones, branch, tells_waves=tells_waves
-            )
-            self._unfolded, self._most = set(), MOST_LINES
-        reached = self._reached[branch] = max(self._reached.get(branch, 0), moment.count)
-        lines = None
-        for count in dict.fromkeys((min(reached, moment.known_count), moment.count)):
-            if session.milestones.is_near(branch, count):
-                lines = chronicle.lines(moment_after(moment, count), self._unfolded, self._most)
-                if not (lines and lines[0].stands_for_earlier and lines[0].number >= moment.count):
-                    break
-        return lines and shown_chronicle(lines, moment)
+    def _point_to_mark(self, session: Session) -> StagePoint | None:
+        return self._caption.point if session.tells_news and not session.playback.playing else None
 
-    def _wave(self, number: int) -> Wave | None:
-        """Return the wave of an event, as far as the user has seen it."""
-        session = self._controller.session
-        if not (self._chronicle and self._chronicle.tells_waves and number < len(session.branch)):
-            return None
-        moment = moment_after(session.moment, number + 1)
-        if moment.network.is_whiteboard:
-            return None
-        until = min(self._reached.get(session.branch, 0), session.moment.known_count)
-        violations = session.checker.violations_at(session.branch, until)
-        return wave_at(moment, {violation.event for violation in violations}, until)
-
-    def _marked_rows(self, point: StagePoint, told: Moment) -> tuple[list[Row], int]:
-        """Return the rows with a line for the caption, and the count that marks this line."""
-        session, rows = self._controller.session, self._rows
-        basis = rows, point, session.count
-        if self._marked is None or self._marked[0] != basis:
-            wave = self._wave(told.count - 1)
-            if (marked := line_of(rows, told.count - 1, wave)) >= 0:
-                self._marked = basis, rows, rows[marked].number + 1
-            else:
-                shown = wave if wave and wave.end.count <= session.count else session.wave_of(told)
-                self._marked = basis, with_news(rows, point, shown), told.count
-        return self._marked[1:]
+    def _mark_caption(self, session: Session) -> None:
+        self._marked_point = self._point_to_mark(session)
+        self._rows, self._told_count = self._model.marked_rows(session, self._marked_point)
 
     def _show_rows(self) -> None:
         """Show the rows, with the explanation below the line of its event, or where this line would be."""
         session = self._controller.session
-        rows, count, open_row = self._rows, session.count, -1
-        point = self._caption.point if session.tells_news and not session.playback.playing else None
-        told = point.explained if point and self._told is not None else None
-        if point and told and told.branch is session.branch and told.count <= count:
-            rows, count = self._marked_rows(point, told)
+        rows, count, open_row = self._rows, self._told_count, -1
         if self.explanation.label.accessibleName():
             page = self.explanation.page
             number = count - 1 if page is None else page.event
             at = bisect_right(rows, number, key=lambda row: row.number)
-            wave = self._wave(number) if page and isinstance(page.subject, PickedEvent) else None
+            is_event = page and isinstance(page.subject, PickedEvent)
+            wave = self._model.wave(session, number) if is_event else None
             if page is not None:
                 open_row = line_of(rows, number, wave)
             at = open_row + 1 or at
@@ -322,7 +243,7 @@ class HistoryView(View):
     def _follow_playback(self) -> None:
         """Close what is open, because a long list would slow playback down."""
         if self._controller.session.playback.playing:
-            self._most, self._followed = MOST_LINES, None
+            self._model.most_lines, self._followed = MOST_LINES, None
             self.explanation.turn(-self.explanation.walk.place)
         self._explain_rule()
         self._follow_caption()
@@ -330,7 +251,9 @@ class HistoryView(View):
     def _follow_caption(self) -> None:
         """Mark the event of the caption. A pause can change this event, although the time stays."""
         session = self._controller.session
-        if self._position == (session.branch, session.count):
+        has_other_point = self._point_to_mark(session) is not self._marked_point
+        if has_other_point and self._position == (session.branch, session.count):
+            self._mark_caption(session)
             self._show_rows()
 
     # Act on a row
@@ -352,7 +275,7 @@ class HistoryView(View):
         elif isinstance(target, Bookmark):
             self._branches.go_to(target)
         elif row.kind is Kind.EARLIER:
-            self._most *= 2
+            self._model.most_lines *= 2
             self.show_session(self._controller.session)
         elif row.kind is Kind.MORE:
             self.explanation.show_more(target)
@@ -364,7 +287,7 @@ class HistoryView(View):
     def _go(self, row: Row) -> None:
         if row.kind is Kind.MOVE:
             self._go_past_move(self._controller.session.branch, row.number + 1)
-        elif wave := self._wave(row.number):
+        elif wave := self._model.wave(self._controller.session, row.number):
             self._controller.travel(partial(self._go_past_wave, wave))
         else:
             self._controller.show_event(row.number)
@@ -409,7 +332,7 @@ class HistoryView(View):
         elif row.kind is Kind.WAVE_EVENT:
             self.look_at(row.target)
         elif row.link:
-            self._unfolded ^= {row.target}
+            self._model.unfolded ^= {row.target}
             self.show_session(self._controller.session)
         else:
             self._edit(row)

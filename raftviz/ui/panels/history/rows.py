@@ -47,7 +47,7 @@ class Row:
     kind: Kind
     text: str
     number: int
-    target: object = None
+    target: object = attrs.field(default=None, hash=False)
     margin: str = ""
     note: str = ""
     link: str = ""

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 from raftviz.core.explain.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.explain.outcomes import explained_count, protection_note, silence
 from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.waiting_clients import WaitingNoteCache
+from raftviz.core.explain.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
 from raftviz.core.session.steps import last_step
@@ -141,7 +141,6 @@ class Caption(QFrame):
         self.point: StagePoint | None = None
         self._decision: Decision | None = None
         self._told: Moment | None = None
-        self._waiting = WaitingNoteCache()
         self._has_caption, self._has_reason = False, True
         self._event_text = self._silence = self._section = ""
         self._is_on_slide = False
@@ -285,7 +284,7 @@ class Caption(QFrame):
         """After the sentence about the event, say why clients wait, or that heartbeats are missing or block an election."""
         silent = ""
         if not self._has_caption:
-            silent = silence(moment) or protection_note(moment) or self._waiting.at(moment)
+            silent = silence(moment) or protection_note(moment) or waiting_note(moment)
         if silent != self._silence:
             self._silence = silent
             self._say(self._event_text)

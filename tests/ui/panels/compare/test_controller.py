@@ -11,8 +11,8 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.edits import edit_branch_label
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.session.session import Session

@@ -9,7 +9,7 @@ from PySide6.QtTest import QTest
 
 from raftviz.core.explain.decision_steps import decision_at
 from raftviz.core.reference.rulebook import RULES, fired
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
