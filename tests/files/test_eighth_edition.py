@@ -33,7 +33,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-8"
 
 REWRITTEN = {
-    "Eve": ("replicating-a-command", "what-is-committed", "why-raft-is-safe"),
+    "Eve": ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "figure-8"),
     "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""

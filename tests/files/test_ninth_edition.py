@@ -37,7 +37,11 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-9"
 
-REWRITTEN = {("Fay", "what-is-committed"), ("Fay", "pre-vote-and-check-quorum")}
+REWRITTEN = {
+    ("Fay", "what-is-committed"),
+    ("Fay", "pre-vote-and-check-quorum"),
+    ("Fay", "figure-8"),
+}
 """The half-done steps that have another run today, and so begin again."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Cy", "Dan", "Eve", "Fay"])

@@ -15,7 +15,7 @@ def _is_challenge_open(context: AppContext) -> bool:
     run = context.get(LessonController).run
     if run is None or run.is_slide or context.get(HomeController).is_shown:
         return False
-    return run.lesson.counts_moves and not run.is_finished
+    return run.lesson.lists_moves and not run.is_finished
 
 
 def is_question_open(context: AppContext) -> bool:

@@ -235,7 +235,7 @@ def _check_step(
     rules, left, result = run.lesson.rules, run.current, run.observer.challenge_result
     if rules is not None and (hindrance := run.observer.count_actions().obstacle(rules)):
         yield LessonFault(step.line, f"the solution breaks the rules of the challenge: {hindrance}")
-    elif result and run.lesson.counts_moves and result.acts < best_known(run.lesson):
+    elif result and run.lesson.lists_moves and result.acts < best_known(run.lesson):
         message = f"the solution reaches the goal in move {result.acts}; delete the later moves"
         yield LessonFault(step.line, message)
     elif left.question is not None:

@@ -15,6 +15,7 @@ MOVE_KINDS = {
     "crash": ("crash",),
     "restart": ("restart",),
     "mishaps": (MISHAP, "release", "deliver", "drop", "finish-write"),
+    "drop": ("drop",),
     "duplicate": ("duplicate",),
     "partition": ("partition", "heal", "cut", "restore"),
     "members": ("members",),
@@ -26,7 +27,7 @@ MOVE_KINDS = {
 def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRules | None:
     """Return the rules of a challenge, or None for a lesson. Raises ScriptError for invalid rules."""
     if not head.is_challenge:
-        for key in ("allow", "forbid", "moves", "acts"):
+        for key in ("allow", "forbid", "moves", "count", "acts"):
             if head.has(key):
                 raise head.error(
                     f"only challenges can have “{key}”; add “challenge: true” or delete this line",
@@ -36,7 +37,11 @@ def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRul
     most = head.number("acts", 1, 999, 999) if head.has("acts") else 0
     rules = ChallengeRules(_actions(head, "allow"), _actions(head, "forbid"), most)
     if head.has("moves"):
-        rules = ChallengeRules(_moves(head), most=most, counts_moves=True)
+        rules = ChallengeRules(
+            _moves(head), most=most, counts_moves=head.counts_moves, lists_moves=True
+        )
+    elif head.has("count"):
+        raise head.error("“count” has no effect without “moves”; delete this line", "count")
     if rules.allowed and rules.forbidden:
         raise head.error(
             "“forbid” has no effect together with “allow”; delete one of the two lines", "forbid"

@@ -76,7 +76,7 @@ def record_solved(store: ProgressStore, run: LessonRun, steps: Iterable[StepProg
             cause = Forfeit.SKIPPED if step.is_skipped else Forfeit.SHOW_ME
             is_new |= store.evidence.forfeit(work_keys(run.lesson), step_ids(step.step), cause)
             # A task that the student has solved keeps its points, so it gets no forfeit.
-            if run.lesson.counts_moves and store.standing(run.lesson.ids).best:
+            if run.lesson.lists_moves and store.standing(run.lesson.ids).best:
                 store.make_best_final(run.lesson.name)
     return is_new
 

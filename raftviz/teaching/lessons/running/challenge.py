@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.actions.action import MISHAP, READ
+from raftviz.core.sim.actions.action import MISHAP, READ, Action
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.history import Branch, BranchLabel
 from raftviz.files.session_writer import BranchOutline, Outline, SessionWriter
@@ -28,11 +28,19 @@ def action_names(words: Sequence[str]) -> list[str]:
     return [ACTIVITIES[word] for word in words]
 
 
+def counted_groups(actions: Sequence[Action], rules: ChallengeRules) -> list[list[int]]:
+    """Return the indexes of the actions, in groups that a challenge counts as one."""
+    return group_moves(actions) if rules.counts_moves else [[at] for at in range(len(actions))]
+
+
 def best_known(lesson: Lesson) -> int:
-    """Return the number of moves in the solution of a challenge, or 0 if it has no solution."""
+    """Return the count of the solution of a challenge that lists moves, or else 0."""
+    if not (lesson.rules and lesson.lists_moves):
+        return 0
     solutions = lesson.steps[0].all(Solution)
     statements = (placed.statement for block in solutions for placed in block.statements)
-    return len(group_moves([done.act for done in statements if isinstance(done, ActionStatement)]))
+    actions = [done.act for done in statements if isinstance(done, ActionStatement)]
+    return len(counted_groups(actions, lesson.rules))
 
 
 Part = tuple[Branch, int, int]
@@ -43,7 +51,7 @@ Part = tuple[Branch, int, int]
 class ActionCount:
     """How many actions a student has used in a challenge, and which of them are forbidden.
 
-    ``by_lesson`` says whether the lesson has shown the solution. If the challenge counts moves,
+    ``by_lesson`` says whether the lesson has shown the solution. If the challenge lists moves,
     ``acts`` is their number, and ``moves`` has the indexes of the events with the actions of each move.
     """
 

@@ -42,7 +42,7 @@ from raftviz.core.sim.host import Status
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
-from raftviz.teaching.lessons.running.challenge import is_in
+from raftviz.teaching.lessons.running.challenge import counted_groups, is_in
 from raftviz.teaching.lessons.running.lost_goals import why_impossible
 from raftviz.teaching.lessons.running.obstacles import why_open
 from raftviz.teaching.lessons.running.standstill import completing_last_move, standing_still
@@ -57,7 +57,7 @@ from raftviz.teaching.lessons.running.trials import (
     word_of,
 )
 from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
-from raftviz.teaching.puzzles.move_count import count_moves, group_moves
+from raftviz.teaching.puzzles.move_count import count_moves
 
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz tries only the most probable ones."""
@@ -147,7 +147,7 @@ class LookAhead:
 
     def _count(self, made: list[Action]) -> int:
         if rules := self._lesson.rules:
-            return len(group_moves(made) if rules.counts_moves else made)
+            return len(counted_groups(made, rules))
         return count_moves(made) if self.most_moves else len(made)
 
     def _last_click(self, step: StepProgress, at: Cursor) -> int | None:

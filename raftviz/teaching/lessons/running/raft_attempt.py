@@ -12,11 +12,11 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Action, VariantAction, Whiteboard
 from raftviz.core.sim.events import Acted
+from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.parsing.challenge_rules import MOVE_KINDS
-from raftviz.teaching.lessons.running.challenge import ActionCount
+from raftviz.teaching.lessons.running.challenge import ActionCount, counted_groups
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import shared_events
-from raftviz.teaching.puzzles.move_count import group_moves
 
 _TOLERATED = frozenset({Whiteboard.word}).union(*MOVE_KINDS.values())
 """The words of actions that break no assumption of Raft."""
@@ -29,7 +29,8 @@ def can_keep_trying(run: LessonRun) -> bool:
     """
     settings, step = run.session.history.settings, run.current
     return (
-        run.lesson.counts_moves
+        run.lesson.lists_moves
+        and run.session.is_on_whiteboard
         and any(_needs_violation(task.condition.tree) for task in step.step.tasks)
         and settings.options.reads in ("log", "index")
         and not settings.start
@@ -57,6 +58,7 @@ class RaftAttempt(Detour):
 
     def __init__(self, replay: Session, run: LessonRun) -> None:
         super().__init__(replay)
+        self._rules = run.lesson.rules or ChallengeRules()
         self.history.client_plan = replay.history.client_plan
         self.history.planned_servers = replay.history.planned_servers
         self.server_aliases = dict(run.session.server_aliases)
@@ -83,8 +85,8 @@ class RaftAttempt(Detour):
     def count_actions(self) -> ActionCount:
         """Count the student's moves up to the displayed time, including those of the replay."""
         own = self._own_actions
-        numbers = [*own]
-        moves = tuple(tuple(numbers[at] for at in move) for move in group_moves([*own.values()]))
+        numbers, groups = [*own], counted_groups([*own.values()], self._rules)
+        moves = tuple(tuple(numbers[at] for at in move) for move in groups)
         return ActionCount(len(moves), moves=moves)
 
     def make_replay_undoable(self) -> None:

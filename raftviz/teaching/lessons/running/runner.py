@@ -134,7 +134,7 @@ class LessonRun:
         if self.is_slide:
             return staging_of(self.session.history, self.current)
         permissions = Permissions(
-            self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.counts_moves
+            self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.lists_moves
         )
         staging = staging_of(self.session.history, self.current, permissions)
         if self.session.count < min(self.current.student_start.count, self.current.position.count):

@@ -13,12 +13,11 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
-from raftviz.teaching.lessons.running.challenge import ActionCount, is_in
+from raftviz.teaching.lessons.running.challenge import ActionCount, counted_groups, is_in
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 from raftviz.teaching.lessons.running.slider_goals import positions_number, solution_of
 from raftviz.teaching.lessons.running.step_progress import shared_events
-from raftviz.teaching.puzzles.move_count import group_moves
 from raftviz.tools.experiments.studies import Positions
 
 
@@ -151,10 +150,10 @@ class StepObserver:
                 by_lesson |= is_solution
         words = dict.fromkeys(word for act in own.values() for word in act.needed_permissions)
         forbidden = tuple(word for word in words if not rules.allows(word))
-        if not rules.counts_moves:
+        if not rules.lists_moves:
             return ActionCount(len(own), forbidden, by_lesson)
-        numbers = [*own]
-        moves = tuple(tuple(numbers[at] for at in move) for move in group_moves([*own.values()]))
+        numbers, groups = [*own], counted_groups([*own.values()], rules)
+        moves = tuple(tuple(numbers[at] for at in move) for move in groups)
         start = self._progress.current.student_start
         leaves = shared_events(start, branch) < start.count
         return ActionCount(len(moves), forbidden, by_lesson, moves, leaves)

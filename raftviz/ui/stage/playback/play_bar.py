@@ -30,6 +30,11 @@ _SIDE, _SPACING, _LEAST_SLIDER_WIDTH = 10, 4, 140
 _ICON_SIZE, _PLAY_SIZE = QSize(20, 20), QSize(38, 38)
 
 
+def _hides_time(session: Session) -> bool:
+    """Return whether the time would be a number of moves, which a challenge shows in its own list."""
+    return session.is_on_whiteboard and session.staging.permissions.is_strict
+
+
 class PlayBar(QFrame):
     """Moves through the run. In a lesson, it also has the buttons that the current step needs."""
 
@@ -81,7 +86,7 @@ class PlayBar(QFrame):
         """Show the current time and event. For a real cluster, also show how old the displayed state is."""
         self.time.show_session(session)
         self.present.show_session(session)
-        if self.time.isHidden() != session.staging.permissions.is_strict:
+        if self.time.isHidden() != _hides_time(session):
             self._fit()
 
     def show_time(self, session: Session) -> None:
@@ -112,8 +117,8 @@ class PlayBar(QFrame):
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
         optional: list[QToolButton] = [self.drawer, self.speed]
-        if self._context.controller.session.staging.permissions.is_strict:
-            self.time.hide()  # Such a challenge counts the moves in its own list.
+        if _hides_time(self._context.controller.session):
+            self.time.hide()
         else:
             optional.insert(0, self.time)
         for button in optional:

@@ -214,15 +214,16 @@ class TestSolutions:
     @pytest.mark.parametrize(
         ("name", "acts"),
         [
-            ("three-split-votes", 9),
-            ("figure-8", 8),
+            ("three-split-votes", 12),
+            ("figure-8", 9),
             ("leaderless", 3),
-            ("an-empty-promise", 2),
-            ("three-of-five", 2),
-            ("repair", 3),
-            ("a-lost-answer", 4),
+            ("an-empty-promise", 5),
+            ("three-of-five", 5),
+            ("repair", 6),
+            ("a-lost-answer", 5),
         ],
     )
+    @pytest.mark.usefixtures("shipped")
     def test_each_included_challenge_can_be_solved_with_this_number_of_actions(
         self, name: str, acts: int
     ) -> None:

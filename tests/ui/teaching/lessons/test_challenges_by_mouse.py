@@ -1,6 +1,8 @@
-"""The challenges that count moves can be won by clicking the cards and their menus."""
+"""The challenges can be won by clicking the cards and their menus."""
 
+import attrs
 import pytest
+from PySide6.QtCore import QPoint
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
@@ -9,10 +11,13 @@ from raftviz.core.offers.moves import move_words
 from raftviz.core.offers.offer import leaves
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
-from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.actions.types import Action, Drop, Partition, Request
 from raftviz.core.sim.settings import Settings
+from raftviz.raft.messages import RequestVoteResponse
 from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.teaching.lessons.running.trials import action_of, solution_of
 from raftviz.ui.stage.model.cards.offers import BoardCommand
+from tests.course import shipped_lessons
 from tests.teaching.lessons.challenge_variations import CHALLENGES, solution_clicks
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
 from tests.ui.teaching.lessons.student import Student
@@ -78,3 +83,72 @@ def test_the_solution_wins_by_clicks_in_its_stated_count(qtbot, shared_window, c
     assert run.current.is_done
     store = person.window.lessons.progress.store
     assert store.standing(challenge.ids).best == best_known(challenge)
+
+
+def click_partition(person, partition):
+    QTest.mouseClick(person.window.play_bar.tools["partition"], LEFT)
+    for server in partition.groups[-1]:
+        person.click_server(server)
+    QTest.mouseClick(person.window.canvas.planner.bar.cut, LEFT)
+
+
+def drop_vote(person):
+    """Step until the ring shows a vote, and drop it."""
+    canvas = person.window.canvas
+    for _ in range(20):
+        for symbol in (*canvas.picture.tokens, *canvas.picture.dots):
+            flight = person.state.flights[symbol.id]
+            if isinstance(flight.message, RequestVoteResponse) and flight.lost_us is None:
+                QTest.mouseClick(canvas, LEFT, pos=QPoint(round(symbol.x), round(symbol.y)))
+                person.click_offer("drop")
+                return
+        person.click_button("step")
+    raise AssertionError("no vote is in flight")
+
+
+COUNTING_ACTIONS = [
+    found.lesson
+    for found in shipped_lessons()
+    if found.lesson.is_challenge and not found.lesson.counts_moves
+]
+
+
+@pytest.mark.parametrize("challenge", COUNTING_ACTIONS, ids=lambda lesson: lesson.name)
+def test_each_counted_action_of_a_solution_can_be_clicked(qtbot, shared_window, challenge):
+    person = shared_window.open(Session.of_settings(Settings()))
+    student = Student(person, challenge.name)
+    person.wait(1, frames=1)
+    for act in filter(None, map(action_of, solution_of(student.run.current))):
+        if isinstance(act, Drop):
+            drop_vote(person)
+        elif isinstance(act, Partition):
+            click_partition(person, act)
+        else:
+            move = attrs.evolve(act, client=None) if isinstance(act, Request) else act
+            click_move(qtbot, person, move)
+        finish_move(person)
+    if not person.session.is_on_whiteboard:
+        student.wait()
+    store = person.window.lessons.progress.store
+    assert store.standing(challenge.ids).best == best_known(challenge) > 0
+
+
+def test_a_challenge_with_the_clock_shows_the_time(shared_window):
+    person = shared_window.open(Session.of_settings(Settings()))
+    Student(person, "leaderless")
+    person.wait(1, frames=1)
+    assert person.window.play_bar.time.isVisible()
+
+
+def test_undo_reopens_the_first_of_several_tasks(qtbot, shared_window):
+    person = shared_window.open(Session.of_settings(Settings()))
+    student = Student(person, "three-split-votes")
+    person.wait(1, frames=1)
+    for move in [*solution_clicks(student.run)][:5]:
+        click_move(qtbot, person, move)
+        finish_move(person)
+    done = []
+    for _ in range(2):
+        student.place.buttons.undo.click()
+        done.append(len(student.run.current.done_tasks))
+    assert done == [1, 0]

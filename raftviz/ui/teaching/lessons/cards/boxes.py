@@ -282,7 +282,7 @@ class ActionCounter(QWidget):
     def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
         """Show the student's count and best result. A list of moves replaces a count without a limit."""
         of = f" of at most {rules.most}" if rules.most else ""
-        is_listed = rules.counts_moves and not rules.most
+        is_listed = rules.lists_moves and not rules.most
         used = "" if is_listed else f"{rules.unit.capitalize()}s: {account.acts}{of}."
         record = f"Your best solution: {counted(best, rules.unit)}." if best else ""
         self.count.setText(f"{used} {record}".strip())
