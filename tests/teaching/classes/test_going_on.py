@@ -119,7 +119,7 @@ def test_a_leader_gives_up_on_a_crashed_learner_in_one_step():
 def test_one_step_tells_the_retry_before_its_result(moves, title):
     now = played(moves).moment
     loss = dropped(next(sent for sent in losable_messages(now, 0, now) if sent.title == title))
-    retry = f"from S2, so it {'sends' if now.network.is_whiteboard else 'sent'}"
+    retry = "from S2, so it sent"
     assert sum(retry in told for told in sentences(loss)[:-1]) == 1
 
 
