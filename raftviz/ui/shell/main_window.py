@@ -172,7 +172,6 @@ class MainWindow(WindowParts):
         self.class_plans.opened.connect(self._show_stops)
         self.class_plans.changed.connect(self._add_demo_bar)
         self.lessons.active.view.directed.connect(self._show_for_lesson)
-        self.lessons.steps.difference_wanted.connect(self.compare.show_difference)
         self.controller.branch_opened.connect(self.mode_hint.show_new_branch)
         self.controller.acted_while_paused.connect(self.mode_hint.show_paused)
         self.compare.opened.connect(self.mode_hint.hide)

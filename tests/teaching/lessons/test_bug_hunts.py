@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.authoring.checker import NEEDS_NO_BUG, check_lesso
 from raftviz.teaching.lessons.library.catalog import LessonFile
 from raftviz.teaching.lessons.library.source import read_bytes
 from raftviz.teaching.lessons.model.step_needs import suspect_rules
+from raftviz.teaching.lessons.parsing.bug_evidence import EVIDENCE
 from raftviz.teaching.lessons.parsing.bug_questions import WRONG_REPAIRS, rule_options
 from raftviz.teaching.lessons.parsing.parser import decode_lesson, read_lesson
 from raftviz.teaching.lessons.running.hidden_variants import (
@@ -29,7 +30,6 @@ from raftviz.teaching.lessons.running.hidden_variants import (
     explained_variants,
     hidden_variants,
 )
-from raftviz.teaching.lessons.running.replays import REPAIRED
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.as_text import as_text
 from tests.course import shipped_lessons
@@ -171,15 +171,9 @@ class TestRun:
     def test_the_suspect_rules_do_not_reveal_the_bug(self) -> None:
         assert suspect_rules(hunt(0), 0) == suspect_rules(hunt(1), 0) != []
 
-    @pytest.mark.parametrize("draw", range(len(BUGS)))
-    def test_the_same_actions_are_repeated_without_the_bug(self, draw: int) -> None:
-        run = solved(draw)
-        runs = run.current.compared_runs
-        assert runs is not None
-        checker, repaired = run.session.checker, runs.repaired
-        assert checker.violations_at(runs.end.branch, runs.end.count)
-        assert checker.violations_at(repaired, len(repaired)) == []
-        assert repaired.name == REPAIRED
+    def test_a_wrong_accusation_names_the_event_that_the_run_lacks(self) -> None:
+        accused = rule_options(BUGS, BUGS[0], 1)[1]
+        assert [EVIDENCE[bug] in accused.because for bug in BUGS] == [False, True]
 
     def test_the_bug_is_hidden_until_the_student_has_repaired_it(self) -> None:
         run = LessonRun(hunt())

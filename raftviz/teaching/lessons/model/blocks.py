@@ -182,4 +182,4 @@ class Bugfix(Block):
 
 
 class RunComparison(Block):
-    """Repeat the student's actions without the hidden bug, and show both runs side by side."""
+    """Offer to play the moves of the latest finished task against Raft's rules."""

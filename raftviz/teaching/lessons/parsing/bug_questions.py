@@ -23,6 +23,7 @@ from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.model.questions import Option
+from raftviz.teaching.lessons.parsing.bug_evidence import wrong_accusation
 
 _CORRECT: Mapping[str, str] = {
     "timer_after_vote_request": "After a “yes”, restart the timer. After a “no”, let it continue.",
@@ -283,7 +284,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
         _option(
             description_parts(VARIANTS[name])[0],
             line,
-            f"The bug of this program is in another rule. Without the rule that you chose: {_effect(name)}",
+            wrong_accusation(name),
             is_right=name == hidden,
         )
         for name in names

@@ -13,13 +13,15 @@ from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.properties.checker import Checker
 from raftviz.core.reference.rulebook import RULES, Rule, fired
+from raftviz.core.session.moves import rests
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import VariantAction, Wake
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.variants import variant_named
-from raftviz.teaching.lessons.running.replays import repeat_actions
 from raftviz.tools.search.verdict.raft_difference import raft_difference
 
 
@@ -118,10 +120,44 @@ def repeat_with_raft(end: Moment, prepared: int) -> RaftRepetition:
 
 
 def _moment_pairs(world: World, end: Moment) -> Iterator[MomentPair]:
-    """Yield the start, the position before each action, and the end."""
+    """Repeat the actions that change no rule. Yield the start, the position before each one, and the end."""
     yield MomentPair(attrs.evolve(end, count=0, time_us=0), world.moment)
-    for original in repeat_actions(world, end, first=0, omitted=VariantAction):
-        yield MomentPair(original, world.moment)
+    branch, delay_us = end.branch, 0
+    for number in reversed([*branch.act_numbers(0, end.count)]):
+        event = branch[number].event
+        assert isinstance(event, Acted)
+        if event.note or isinstance(event.act, VariantAction):
+            continue
+        before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
+        _run_as_far_as(world, before, delay_us)
+        delay_us = world.time_us - before.time_us
+        yield MomentPair(before, world.moment)
+        perform(world, without_message_id(event.act))
+    _run_as_far_as(world, end, delay_us)
+    yield MomentPair(end, world.moment)
+
+
+def _run_as_far_as(world: World, original: Moment, delay_us: int) -> None:
+    """Continue a repetition up to a moment of the original run, behind which it lags by ``delay_us``."""
+    time_us = original.time_us + delay_us
+    if rests(original):
+        # Without the bug, the previous move can need more messages.
+        world.finish_move()
+        time_us = max(time_us, world.time_us)
+    world.run_until_before(time_us)
+    # Other events can happen at the same time as an action. In both runs, perform the action after
+    # the same number of these events.
+    before = _events_at(original.branch, original.count, original.time_us)
+    while _events_at(world.branch, len(world.branch), time_us) < before:
+        if world.next_us() > time_us:
+            break
+        world.step()
+
+
+def _events_at(branch: Branch, count: int, time_us: int) -> int:
+    """Return how many of the first ``count`` events happened at this time. Do not count actions."""
+    first = branch.count_at(time_us - 1)
+    return sum(not isinstance(branch[at].event, Acted) for at in range(first, count))
 
 
 def _is_unaffected(move: RepeatedMove) -> bool:

@@ -1,7 +1,8 @@
 """Decide after which wins a lesson offers to repeat the moves with Raft's rules.
 
 Only the words of a question say what it is about. So each later question counts as one that the repetition
-would answer, and the offer waits until the student has seen all of their answers.
+would answer, and the offer waits until the student has seen all of their answers. In a bug hunt, the author
+places the offer with ``{compare}``.
 """
 
 from collections.abc import Iterator
@@ -24,6 +25,10 @@ class ChangedRuleWin:
     number: int
     prepared: int
     end: Moment
+    hunted_bug: str = ""
+    """The drawn bug that the student had to find."""
+    hides_rule: bool = False
+    """Whether a later question can still ask for the rule that this bug breaks."""
 
 
 def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
@@ -31,17 +36,40 @@ def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
     step = run.steps[number]
     if not step.is_done or step.is_skipped or _has_open_question(run, number):
         return None
-    return None if _keeps_secret(run) else next(_wins(run, number), None)
+    wins = (win for _, win in _wins(run, number) if win.end.network.all_variants)
+    return None if _keeps_secret(run) else next(wins, None)
 
 
-def _wins(run: LessonRun, number: int) -> Iterator[ChangedRuleWin]:
+def compared_win(run: LessonRun, block: int) -> ChangedRuleWin | None:
+    """Return the last win before the ``{compare}`` with this index, or None if no bug was ever enabled."""
+    wins = (
+        win
+        for number in sorted(run.steps, reverse=True)
+        for at, win in _wins(run, number)
+        if (number, at) < (run.number, block) and _has_had_bug(win.end)
+    )
+    if (win := next(wins, None)) is None:
+        return None
+    bug = run.lesson.hidden_variant
+    is_secret = bug in hidden_variants(run.lesson, run.steps)
+    hides_rule = is_secret and _has_open_question(run, run.number)
+    return attrs.evolve(win, hunted_bug=bug, hides_rule=hides_rule)
+
+
+def _has_had_bug(end: Moment) -> bool:
+    counts = (end.count, *end.branch.act_numbers(0, end.count))
+    return any(end.history.network_at(end.branch, count).all_variants for count in counts)
+
+
+def _wins(run: LessonRun, number: int) -> Iterator[tuple[int, ChangedRuleWin]]:
+    """Yield the finished tasks of a step with the indexes of their blocks, the latest first."""
     step, history = run.steps[number], run.session.history
     for at, won in reversed(step.done_tasks.items()):
         branch, network = won.branch, history.network_at(won.branch, won.count)
-        if network.all_variants and not isinstance(step.block_at(at), MeasurementTask):
+        if not isinstance(step.block_at(at), MeasurementTask):
             count = end_of_move(branch, won.count) if network.is_whiteboard else won.count
             end = Moment(history, branch, count, branch.time_at(count))
-            yield ChangedRuleWin(number, shared_events(step.student_start, branch), end)
+            yield at, ChangedRuleWin(number, shared_events(step.student_start, branch), end)
 
 
 def _has_open_question(run: LessonRun, first: int) -> bool:

@@ -10,14 +10,12 @@ from raftviz.teaching.lessons.model.blocks import (
     Block,
     LessonAction,
     PlayedAction,
-    RunComparison,
     Task,
     ViewDirective,
 )
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
 from raftviz.teaching.lessons.running.challenge import Part
-from raftviz.teaching.lessons.running.replays import repeat_without_bug
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 
 
@@ -122,8 +120,6 @@ class BlockRunner:
             self._finish_move()
         elif isinstance(block, ViewDirective):
             self.view_directive = block
-        elif isinstance(block, RunComparison) and self._progress.latest_success is not None:
-            step.compared_runs = repeat_without_bug(self._session, self._progress.latest_success)
         elif isinstance(block, LessonAction) and block.when is not None:
             step.waiting_actions.append(block)
         elif isinstance(block, LessonAction) and step.block_index not in step.early_blocks:

@@ -41,7 +41,7 @@ the lesson observes no events and refuses actions, so an old picture cannot fini
 Where time does not decide
 --------------------------
 
-A slide chooses its pictures itself, and some steps have no run or compare two runs. These show their newest
+A slide chooses its pictures itself, and some steps have no run. These show their newest
 texts at any time. In a step with sliders, the positions of the sliders take the place of the moment.
 """
 
@@ -126,7 +126,7 @@ class PassageFolder:
             return Folding(tuple(text for text in texts if text.blocks[0] < at), (), (at,))
         if step.study:
             return Folding(texts, self._beside_sliders(texts, newest), work)
-        if not follows_time or (step.compared_runs and self._session.compared):
+        if not follows_time:
             return Folding(texts, newest, work)
         if self.waits:
             first = _first_unread(step, present)

@@ -1,4 +1,4 @@
-"""Runs that a lesson simulates for the student: the solution of a step, and a repetition without the bug.
+"""The solution of a step, which a lesson simulates for the student.
 
 The whole solution of a step is simulated first, because its actions must happen at exact times. The student then
 watches the recorded events. During playback, the lesson marks each task as done when the student sees it happen.
@@ -6,94 +6,11 @@ watches the recorded events. During playback, the lesson marks each task as done
 
 from collections.abc import Iterator
 
-import attrs
-
 from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
-from raftviz.core.session.undo import Cursor, free_name
-from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.types import Action, EnableVariant
+from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Moment, Record
-from raftviz.core.sim.world import World
-from raftviz.teaching.lessons.running.step_progress import ComparedRuns, StepProgress
-
-REPAIRED = "without the bug"
-"""The name of the branch in which the actions are repeated."""
-
-
-def repeat_without_bug(session: Session, end: Cursor) -> ComparedRuns | None:
-    """Repeat the actions before ``end`` on a new branch, on which the latest bug is never enabled.
-
-    Return None if no bug was enabled. The cursor of the session does not move.
-    """
-    branch = end.branch
-    start = next((at for at in range(end.count - 1, -1, -1) if _enables_bug(branch[at])), None)
-    if start is None:
-        return None
-    world = World.at(
-        session.history,
-        branch,
-        count=start,
-        time_us=branch[start].time_us,
-        new_branch=free_name(REPAIRED, session.branch_names()),
-        watcher=session.checker,
-    )
-    original = Moment(session.history, branch, end.count, int(end.time_us))
-    for _ in repeat_actions(world, original, first=start, omitted=EnableVariant):
-        pass
-    world.run_until(world.time_us)
-    return ComparedRuns(end, world.branch)
-
-
-def repeat_actions(
-    world: World, end: Moment, *, first: int, omitted: type[Action]
-) -> Iterator[Moment]:
-    """Repeat the actions from the event ``first`` up to ``end``, except those of the ``omitted`` kind.
-
-    Before each action and at the end, yield the moment of the original run that ``world`` has reached.
-    """
-    branch, delay_us = end.branch, 0
-    for number in reversed([*branch.act_numbers(first, end.count)]):
-        event = branch[number].event
-        assert isinstance(event, Acted)
-        if event.note or isinstance(event.act, omitted):
-            continue
-        before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
-        _run_as_far_as(world, before, delay_us)
-        delay_us = world.time_us - before.time_us
-        yield before
-        perform(world, without_message_id(event.act))
-    _run_as_far_as(world, end, delay_us)
-    yield end
-
-
-def _run_as_far_as(world: World, original: Moment, delay_us: int) -> None:
-    """Continue a repetition up to a moment of the original run, behind which it lags by ``delay_us``."""
-    time_us = original.time_us + delay_us
-    if rests(original):
-        # Without the bug, the previous move can need more messages.
-        world.finish_move()
-        time_us = max(time_us, world.time_us)
-    world.run_until_before(time_us)
-    # Other events can happen at the same time as an action. In both runs, perform the action after
-    # the same number of these events.
-    before = _events_at(original.branch, original.count, original.time_us)
-    while _events_at(world.branch, len(world.branch), time_us) < before:
-        if world.next_us() > time_us:
-            break
-        world.step()
-
-
-def _enables_bug(record: Record) -> bool:
-    return isinstance(record.event, Acted) and isinstance(record.event.act, EnableVariant)
-
-
-def _events_at(branch: Branch, count: int, time_us: int) -> int:
-    """Return how many of the first ``count`` events happened at this time. Do not count actions."""
-    first = branch.count_at(time_us - 1)
-    return sum(not isinstance(branch[at].event, Acted) for at in range(first, count))
+from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 
 class Demonstration:

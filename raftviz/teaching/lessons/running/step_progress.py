@@ -160,14 +160,6 @@ class WrongTry:
 
 
 @attrs.frozen
-class ComparedRuns:
-    """The end of the student's run with a bug, and a branch with the same actions without the bug."""
-
-    end: Cursor
-    repaired: Branch
-
-
-@attrs.frozen
 class PassageStart:
     """Where the student has ``reached`` a passage, and where the lesson is ``waiting`` after its actions."""
 
@@ -202,8 +194,6 @@ class StepProgress:
     answer is shown.
     """
     hints: int = 0
-    compared_runs: ComparedRuns | None = None
-    """The student's actions with the bug and without the bug, if the step compares them."""
     returned_to: int | None = None
     """The index of the block at which the lesson has left the student's detour for the solutions, or None."""
     tells_return: bool = False

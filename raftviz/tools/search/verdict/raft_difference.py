@@ -47,6 +47,15 @@ def raft_difference(before: State, changed: State, raft: Moment) -> RaftDifferen
     return None
 
 
+def differing_values(one: Server, other: Server) -> tuple[str, str] | None:
+    """If two servers have applied equally far, return a value that differs, such as “x=1” and “x=2”."""
+    if one.last_applied == other.last_applied:
+        for key, value in one.replica.values.items():
+            if (rival := other.replica.values.get(key, value)) != value:
+                return f"{key}={value}", f"{key}={rival}"
+    return None
+
+
 class _ServerComparison:
     """One server: ``old`` before the move, ``own`` after it with the changed rules, ``raft`` with Raft's."""
 
@@ -179,6 +188,8 @@ class _ServerComparison:
             yield self._in_raft("tries the failed command again")
         elif len(own.replica.values) > len(raft.replica.values):
             yield self._in_raft("does not execute the booking again")
+        elif values := differing_values(raft, own):
+            yield self._in_raft(f"has {values[0]} instead of {values[1]}")
 
     def term(self) -> Iterator[RaftDifference]:
         if self.own.current_term != self.raft.current_term:

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QFileDialog, QStackedWidget
 
+from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.branch_tree import nearest_branches
-from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
@@ -162,14 +162,6 @@ class CompareController(QObject):
         if self.view is not None:
             self.view.explain(index)
             self._move_to(index)
-
-    def show_difference(self, index: int) -> None:
-        """Go to the difference with this index, if it happened before the displayed time."""
-        beside = self._comparing.beside
-        if beside is not None:
-            beside.read_to_cursor()
-            if index < len(beside.comparison):
-                self.go_to(index)
 
     def go_further(self, *, back: bool = False) -> None:
         """Go to the next difference. If ``back`` is True, go to the previous difference."""

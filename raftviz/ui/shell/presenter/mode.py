@@ -92,7 +92,9 @@ class PresenterMode(QObject):
         is_asking = run is not None and run.current.question is not None
         said = self.prompt.text
         self.prompt.hide()
-        if show is not None:
+        if self._lessons.side_trips.against_raft:
+            self._lessons.side_trips.continue_review()
+        elif show is not None:
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
             is_aside = show.detours.current or show.wrong_answer.is_active
@@ -125,7 +127,9 @@ class PresenterMode(QObject):
         controller = self._window.context.controller
         session = controller.session
         self.prompt.hide()
-        if (show := self._plans.show) is not None:
+        if replay := self._lessons.side_trips.against_raft:
+            replay.back()
+        elif (show := self._plans.show) is not None:
             if show.is_at_start and not show.detours.can_resume:
                 self.say(FIRST_SLIDE)
             show.back()

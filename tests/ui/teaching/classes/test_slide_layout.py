@@ -3,10 +3,11 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT, AgainstRaftCard
 from raftviz.ui.teaching.lessons.column.scrolling import StepArea
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from tests.ui.teaching.classes.class_votes import (
@@ -155,3 +156,16 @@ def test_both_endings_show_the_value_in_conflict(person: Person, tmp_path: Path)
         for ending in show.wrong_answer.player.story.endings
     ]
     assert values == ["Cy", "Ann"]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shipped")
+def test_the_remote_leads_through_the_replay_of_a_hunt(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, "[Raft](lesson:two-leaders#compare-both-runs)", presents=True)
+    home = person.session
+    person.window.findChild(QAbstractButton, AGAINST_RAFT).click()
+    assert person.window.findChild(AgainstRaftCard)
+    press(person, *["present-next"] * 3)
+    assert person.window.lessons.side_trips.review.is_finished
+    press(person, "present-next")
+    assert (person.session, show.number) == (home, 0)

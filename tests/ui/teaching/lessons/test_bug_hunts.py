@@ -14,6 +14,7 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.library.catalog import LessonFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.course import shipped_lessons
@@ -182,13 +183,10 @@ def test_the_student_compares_both_runs_and_then_gets_another_bug(
     first = lesson.hidden_variant
     assert progress.found_bugs(lesson.ids) == {first}
 
-    press(person, "compare-runs")
-    beside = person.window.controller.comparing.beside
-    assert beside is not None
-    assert beside.passed_differences == 2  # the action that enables the bug, and its first effect
-    assert person.window.layouts.is_focused
-    assert not person.window.compare.view.differences.isVisible()
-    person.window.controller.comparing.stop()
+    press(person, AGAINST_RAFT)
+    assert [ending.tone for ending in lessons.side_trips.review.story.endings] == ["broken", "good"]
+    person.press("Esc")
+    assert person.session is lessons.run.session
 
     lessons.go_forward()
     press(person, "find-another-bug")

@@ -11,6 +11,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
+from tests.ui.teaching.lessons.lesson_panel import click, panel
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -58,7 +60,5 @@ def test_the_comparison_shows_an_effect_of_each_bug(person: Person, week: int) -
     lessons = person.window.lessons
     assert lessons.open(f"bug-of-the-week-2027-{week}")
     lessons.steps.go(4)
-    lessons.steps.compare_runs()
-    beside = person.window.context.controller.comparing.beside
-    assert beside is not None
-    assert len(beside.comparison) >= 2  # the first difference is the action that enabled the bug
+    click(panel(person).findChild(QPushButton, AGAINST_RAFT))
+    assert lessons.side_trips.review.story.turning_texts

@@ -92,7 +92,7 @@ class StepPage(StepArea):
             return
         same_step = bool(self.shown) and self.shown[0] == state[0]
         self.shown = state
-        if text:
+        if text and not self._lessons.side_trips.against_raft:
             self._show_slide(run, text)
             return
         at = self.verticalScrollBar().value()

@@ -88,6 +88,13 @@ _USUAL_EVENT = "S1 has received the votes of a majority, and becomes the leader 
 """A slide reserves the room of this text for the sentence about an event."""
 
 
+def _event_label() -> QLabel:
+    label = text_label()
+    label.setObjectName(EVENT_LABEL)
+    label.setProperty(UNSPOKEN, "true")  # It is announced as a result.
+    return label
+
+
 class StepWidgets:
     """Creates the widgets for the blocks that the student may already see."""
 
@@ -116,9 +123,7 @@ class StepWidgets:
         texts = self._slide_texts(run, text)
         step, at = run.current if run else None, text.question
         if text.tells_events and not (step and (step.study or (step.question and at is not None))):
-            texts.append(label := text_label())
-            label.setObjectName(EVENT_LABEL)
-            label.setProperty(UNSPOKEN, "true")  # It is announced as a result.
+            texts.append(_event_label())
         if run is None or step is None:
             return SlideColumn(texts)
         sliders = [self.new_sliders()] if step.study and step.question is None else []
@@ -239,7 +244,8 @@ class StepWidgets:
         """Return the widgets of a replay, of the closing screen, or of the current step."""
         if player := self._lessons.side_trips.against_raft:
             self.hint = None
-            return [AgainstRaftCard(player, self._lessons)]
+            card = AgainstRaftCard(player, self._lessons)
+            return [card, _event_label()] if self._lessons.audience.slide_text else [card]
         if player := self._lessons.side_trips.solution:
             self.hint = None
             return [solution_card(player, self._lessons)]

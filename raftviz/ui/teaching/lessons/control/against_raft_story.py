@@ -4,12 +4,15 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.explain.moves.story_text import entry_names
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
-from raftviz.core.properties.losses import lost_bookings
+from raftviz.core.properties.losses import holder_and_loser, lost_bookings, witness_and_actor
+from raftviz.core.properties.properties import harmful
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import Rule
+from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
@@ -24,6 +27,7 @@ from raftviz.teaching.lessons.running.against_raft import (
     rule_behind,
 )
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
+from raftviz.teaching.lessons.running.ending_contrast import ending_contrast, has_wrong_value
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
@@ -57,7 +61,7 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
         raft,
         opening,
         endings=_endings(changed, raft, repetition),
-        turning_texts=(*_turning_texts(turning_move),) if turning_move else (),
+        turning_texts=(*_turning_texts(turning_move, win),) if turning_move else (),
     )
 
 
@@ -65,9 +69,14 @@ def _cursor(moment: Moment) -> Cursor:
     return Cursor(moment.branch, moment.count, moment.time_us)
 
 
-def _turning_texts(move: RepeatedMove) -> Iterator[str]:
+def _turning_texts(move: RepeatedMove, win: ChangedRuleWin) -> Iterator[str]:
     yield move.difference
-    if rule := rule_behind(move):
+    if win.hides_rule:
+        return
+    if win.hunted_bug:  # Repeat the words of the rule that the student has chosen.
+        bug = variant_named(win.hunted_bug)
+        yield f"Raft's rule ({bug.section}): {description_parts(bug)[0]}"
+    elif rule := rule_behind(move):
         yield f"Raft's rule ({rule.section}): {_replaced_part(rule, move)}"
 
 
@@ -88,12 +97,22 @@ def _endings(
         run.harms += _FURTHER_HARMS
     left, right = harm_tables(changed, raft)
     harm, harm_in_raft = _harm(changed), _harm(raft)
-    sentences = [_possible_moves(repetition)]
+    contrast = None if _loss(changed) else ending_contrast(changed.moment, raft.moment)
+    if contrast and has_wrong_value(changed.moment, raft.moment):
+        left, right = (
+            attrs.evolve(table, is_machine_topic=bool(table.machine_title))
+            for table in (left, right)
+        )
+    result, result_in_raft = contrast or ("", "")
+    text = f"{result} {harm}".strip() or "The moves reach the goal."
+    sentences = [result_in_raft or _possible_moves(repetition)]
     if harm_in_raft:
         sentences.append(harm_in_raft)
     else:
-        sentences += [*_tickets(changed, raft.moment), "No guarantee is violated."]
-    text, tone = (harm, "broken") if harm else ("The moves reach the goal.", "strong")
+        sentences += _tickets(changed, raft.moment)
+        if harm:
+            sentences.append("No guarantee is violated.")
+    tone = "broken" if harm else "strong"
     tone_in_raft = "broken" if harm_in_raft else "good"
     return (
         RunEnding("With the changed rule", left, text, tone),
@@ -112,14 +131,28 @@ def _possible_moves(repetition: RaftRepetition) -> str:
 
 def _harm(run: ContinuationSession) -> str:
     """Return what has gone wrong at the end of a run, or an empty text."""
-    violations = run.checker.violations_at(run.branch, run.count)
-    if harm := visible_harm(run.moment, violations):
-        return f"{capitalized(harm.clause)}."
-    if not violations:
-        return ""
+    violations = harmful(run.checker.violations_at(run.branch, run.count))
+    if (loss := _loss(run)) or not violations:
+        return loss
     violation = (run.violations or violations)[-1]
     excuse = " The moves break an assumption of Raft." if violation.assumption else ""
     return f"{violation.property.title} is violated.{excuse}"
+
+
+def _loss(run: ContinuationSession) -> str:
+    """Return a sentence about a harm that needs no name of a property, or an empty text."""
+    end, violations = run.moment, harmful(run.checker.violations_at(run.branch, run.count))
+    if harm := visible_harm(end, violations):
+        return f"{capitalized(harm.clause)}."
+    for violation in reversed(violations):
+        witness, actor = witness_and_actor(end, violation)
+        if violation.lost and witness and actor and not violation.assumption:
+            _, loser = holder_and_loser(violation, witness, actor)
+            was_leader = violation.property == properties.LEADER_COMPLETENESS
+            verb = f"won term {loser.current_term} without" if was_leader else "lost"
+            entries = entry_names(violation.lost)
+            return f"{end.naming.name(loser.id)} {verb} {entries}, which a server has committed."
+    return ""
 
 
 def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
