@@ -95,7 +95,7 @@ def _variation(
     for at, move in enumerate(moves):
         edit = edits.get(at)
         if edit in ("insert", "change"):
-            yield from islice(_offered_moves(run.session.moment, chance), 1)
+            yield from islice(offered_moves(run.session.moment, chance), 1)
         if edit == "mishap" and not move.why_not(run.session.moment.state):
             failing = [found.move for found in failing_moves(move, run.session.moment)]
             yield chance.choice(failing or [move])
@@ -103,7 +103,7 @@ def _variation(
             yield move
 
 
-def _offered_moves(moment: Moment, chance: Random) -> Iterator[acts.Action]:
+def offered_moves(moment: Moment, chance: Random) -> Iterator[acts.Action]:
     """Yield a random move from the menu of each thing, in random order."""
     state = moment.state
     things = [

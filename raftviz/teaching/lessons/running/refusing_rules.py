@@ -10,11 +10,11 @@ from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extension
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.server import Candidate, Leader, Server
+from raftviz.raft.server import Candidate, Follower, Leader, Server
 
 _REFUSING = frozenset({
-    "refuse-old-candidate", "vote-once", "up-to-date", "protect-leader", "late-vote",
-    "refuse-old-leader", "entries-match", "ignore-stale", "late-answer", "own-term-only",
+    "refuse-old-candidate", "vote-once", "up-to-date", "protect-leader",
+    "refuse-old-leader", "entries-match", "ignore-stale", "own-term-only",
     "name-leader", "confirm-leader",
 })  # fmt: skip
 """The rules that a server gives as its reason only if it rejects, ignores or postpones something."""
@@ -47,9 +47,12 @@ def refusing_rules(moment: Moment) -> list[Rule]:
 def _refusals(record: Record, server: Server) -> Iterator[str]:
     event, role = record.event, server.role
     rules = [because.reason.rule for because in record.because]
+    is_late = isinstance(role, Follower) and record.has(
+        why.IGNORE_LATE_VOTE, why.IGNORE_LATE_ANSWER
+    )
     if "own-entry-first" in fired(record):
         yield "own-entry-first"
-    elif (isinstance(event, Acted) and event.note) or record.has(extension.HAS_NO_VOTE):
+    elif is_late or (isinstance(event, Acted) and event.note) or record.has(extension.HAS_NO_VOTE):
         yield from filter(None, rules)
     else:
         yield from (rule for rule in rules if rule in _REFUSING)

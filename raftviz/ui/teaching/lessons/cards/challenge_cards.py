@@ -1,15 +1,16 @@
 """The cards of a challenge that counts moves: its wrong rule and the student's moves."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from html import escape
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.running.challenge import ActionCount
 from raftviz.teaching.lessons.running.move_list import move_lines
-from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import Theme
@@ -47,11 +48,13 @@ class MovesCard(StepCard):
 
     changed = Signal()
 
-    def __init__(self, run: LessonRun, controller: SessionController) -> None:
+    def __init__(
+        self, session: Session, count: Callable[[], ActionCount], controller: SessionController
+    ) -> None:
         super().__init__("")
         self.setAccessibleName("Your moves")
         self.remove_box()
-        self._run, self.lines = run, text_label(tone="muted")
+        self._session, self._count, self.lines = session, count, text_label(tone="muted")
         self.lines.setProperty(UNSPOKEN, "true")  # The stage announces each move.
         self.area = NewestLines(self.lines, self.accessibleName())
         self.add(self.area)
@@ -60,7 +63,7 @@ class MovesCard(StepCard):
 
     def refresh(self) -> None:
         """Follow the session."""
-        lines = move_lines(self._run.observer.count_actions(), self._run.session.moment)
+        lines = move_lines(self._count(), self._session.moment)
         rows = "".join(
             f'<tr><td align="right">{number}&nbsp;&nbsp;</td><td>{escape(text)}</td></tr>'
             for number, text in lines
