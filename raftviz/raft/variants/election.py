@@ -92,7 +92,7 @@ def half_of_votes_wins(voters: Collection[int], configuration: Configuration) ->
     lesson="terms-and-heartbeats",
 )
 def stale_response_accepted(current_term: int, message_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a server accepts no response and no vote request from an earlier term.
+    """Correct: a server ignores a response from an earlier term, such as a vote in an earlier election.
 
     Mistake: the code does not compare the term of a response with the current term. Responses usually
     arrive quickly, so most tests do not find this mistake.

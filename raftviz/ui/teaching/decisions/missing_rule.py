@@ -18,6 +18,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 _HEADING = "This rule was missing:"
 
 _ONE_COPY = "commits: copies >= 2 and entryTerm == currentTerm"
+_UNSAVED_VOTE = "vote_not_persisted"
 
 _CHANGES = {
     d.STALE_CANDIDATE: "stale_response_accepted",
@@ -55,9 +56,10 @@ It is empty if the catalogue has only the opposite mistake.
 
 
 def _rule_of(change: str) -> str:
-    """Prefer the rule that a typical bug states. A whole clause could answer other decisions, too."""
-    bug = VARIANTS.get(change)
-    return bug.paragraph("Correct") if bug else raft_sentence(change)
+    """Return Raft's clause. If it could answer other decisions, too, prefer the narrower rule of a typical bug."""
+    clause, bug = raft_sentence(change), VARIANTS.get(change)
+    others = {*_CHANGES.values(), _UNSAVED_VOTE} - {change, ""}
+    return bug.paragraph("Correct") if bug and clause in map(raft_sentence, others) else clause
 
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
@@ -65,7 +67,7 @@ def change_of(decision: d.OpenDecision, answer: int) -> str:
     if not decision.is_unsafe(answer):
         return ""
     if decision.case is d.UNSAVED and isinstance(decision.flight.message, RequestVoteRequest):
-        return "vote_not_persisted"
+        return _UNSAVED_VOTE
     if decision.case is d.CONFLICT and d.NO_ENTRY < answer < decision.right:
         return _CHANGES[d.NO_CONFLICT]
     if decision.members.outgoing and decision.case is d.OWN_TERM_ON_TOP:

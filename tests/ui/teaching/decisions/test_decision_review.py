@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
@@ -12,7 +13,6 @@ from raftviz.core.sim.actions.types import Crash, Decide, Timeout
 from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
 from raftviz.core.sim.events import Acted
 from raftviz.raft.rules import RULES
-from raftviz.raft.variants import VARIANTS
 from raftviz.tools.consequences.future import HARMS
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions import takeover
@@ -158,7 +158,7 @@ def test_the_endings_name_the_missing_rule_and_link_to_it(person: Person) -> Non
     assert rule.isHidden()
     panel(person).consequences.main.click()
     assert rule.isVisible()
-    assert rule.sentence.text() == VARIANTS["no_log_check"].paragraph("Correct")
+    assert rule.sentence.text() == raft_sentence("no_log_check")
     rule.link.click()
     assert person.window.panels["rules"].view.changes == ("no_log_check",)
 
