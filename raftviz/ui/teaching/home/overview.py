@@ -100,8 +100,8 @@ class Overview(HomeSheet):
         card = QFrame()
         card.setProperty("card", "true")
         texts = text_label("Learn Raft", scale=1.3, bold=True), about, title, state
-        parts = *texts, 6, FlowRow(button, *links, spacing=4), 4, *dots
-        column_layout(card, *parts, margins=(20, 12, 12, 10), spacing=3)
+        parts = *texts, 6, FlowRow(button, *links, spacing=4), 4
+        column_layout(card, *parts, *dots, margins=(20, 12, 12, 10), spacing=3)
         return card
 
     def _entrance(self, id_: str) -> Tile:
