@@ -41,13 +41,13 @@ def even_majority(leader: Leader, configuration: Configuration) -> int:
     """Correct: to commit an entry, a leader must count more than half of the servers, such as 3 of 4.
 
     Mistake: the leader commits an entry when only half of the servers store it. Most tests miss
-    this, because they use 3 or 5 fixed members, and then half rounds up to a majority. While the
-    members change, this code also counts only the new members. That is wrong even for 3 and 5 servers.
+    this, because they use 3 or 5 fixed members, and then half rounds up to a majority.
 
     Effect: Commit Quorum is violated. Two of four servers are enough to commit an entry. If the
     disks of these two servers are destroyed, the entry is lost. While the members stay the same,
     crashes alone do not delete the entry: a candidate still needs three of four votes, and at least
-    one of these servers has the entry.
+    one of these servers has the entry. While the members change, this code also counts only the new
+    members. That is wrong even for 3 and 5 servers.
     """
     match = sorted(leader.match_index.get(voter, 0) for voter in configuration.voters)
     return match[len(match) // 2]

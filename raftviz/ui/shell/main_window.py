@@ -226,6 +226,8 @@ class MainWindow(WindowParts):
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
         """Leave the keys that delete text to the text field that has the focus."""
+        if event.type() == QEvent.Type.StatusTip and self.statusBar().isHidden():
+            return True  # A lesson would show the tip in place of its result.
         return keep_for_text(event, self) or super().event(event)
 
     @guarded

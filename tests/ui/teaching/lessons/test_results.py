@@ -36,6 +36,8 @@ def play(student, *moves):
         look_ahead(student)
         if student.person.session.playback.playing:
             student.wait()
+    if not student.run.session.is_on_whiteboard and used(student) == student.run.lesson.rules.most:
+        student.wait()
 
 
 def headlines(student):

@@ -1,4 +1,8 @@
-"""Plays the effects of each action in a task, and tells the result of each attempt."""
+"""Plays the effects of each action in a task, and tells the result of each attempt.
+
+In a challenge or a hunt, an attempt can need several actions at one moment. So there, each action
+pauses the clock, and its effects wait for *Play*.
+"""
 
 from collections.abc import Callable, Generator
 from time import perf_counter
@@ -65,6 +69,26 @@ class TaskWatcher(QObject):
         return run if run.session is self._controller.session else None
 
     @property
+    def _student_starts_clock(self) -> bool:
+        from raftviz.teaching.lessons.parsing import outline  # noqa: PLC0415 - slow to import
+
+        run = self._run
+        if run is None or run.session.is_on_whiteboard or not run.current.current_tasks:
+            return False
+        lesson = run.lesson
+        return lesson.is_challenge or bool(lesson.candidates) or lesson.part == outline.BUG_HUNTS
+
+    @property
+    def _effects_wait(self) -> bool:
+        """Whether the clock has not run since the student's last action, so the attempt has no result yet."""
+        run = self._run
+        if run is None or not self._attempt or not self._student_starts_clock:
+            return False
+        at = run.reveals.present
+        has_just_acted = at.count - 1 in run.look_ahead.actions(run.current.student_start, at)
+        return has_just_acted and self.result.state == "open"
+
+    @property
     def is_looking(self) -> bool:
         """Whether the simulation ahead is still running."""
         return self._looking is not None
@@ -88,6 +112,8 @@ class TaskWatcher(QObject):
         if session.is_on_whiteboard:
             if not rests(session.moment):
                 return None
+        elif self._effects_wait:
+            return None if self.is_playing else attempts.AttemptFeedback(attempts.PLAY_OR_ACT)
         elif outlook is None:
             return None
         elif self.is_playing:
@@ -141,7 +167,7 @@ class TaskWatcher(QObject):
         if run.current.is_done or self.result.state == "lost":
             return False
         is_shown = run.is_demonstrating or run.current.hidden_answer is not None
-        return is_shown or bool(self._outlook and self._outlook.needs_time)
+        return is_shown or self._effects_wait or bool(self._outlook and self._outlook.needs_time)
 
     @property
     def is_playing(self) -> bool:
@@ -164,7 +190,8 @@ class TaskWatcher(QObject):
     def _play_effects(self, count: int) -> None:
         if self._controller.session.count < count:
             self._pause_at(count)
-            self._controller.play()
+            if not self._student_starts_clock:
+                self._controller.play()
         else:
             self._controller.come_to_rest()
 
@@ -178,6 +205,8 @@ class TaskWatcher(QObject):
 
     def _acted(self) -> None:
         self._follow()
+        if self._student_starts_clock:
+            self._controller.pause()
         # The clock must not run away from a ``{play}``, which begins where the lesson waits.
         self._plays_on = not (self._run and self._run.awaits_play)
 
@@ -253,7 +282,7 @@ class TaskWatcher(QObject):
             self._outlook, plays_on, self._plays_on = end.value, self._plays_on, False
             if plays_on and end.value.stop_count is not None:
                 self._play_effects(end.value.stop_count)
-            elif plays_on and self.can_play and not self.is_playing:
+            elif plays_on and self.can_play and not (self.is_playing or self._student_starts_clock):
                 self.play()
             self.changed.emit()
             self._follow_time()

@@ -3,9 +3,11 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtGui import QStatusTipEvent
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.sim.actions.types import Copy, Partition, Request
+from raftviz.core.sim.actions.types import Copy, Crash, Partition, Request, Restart
+from raftviz.teaching.lessons.running.attempts import PLAY_OR_ACT
 from raftviz.ui.teaching.lessons.cards.boxes import MARK
 from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
@@ -57,6 +59,51 @@ def test_a_detour_is_undone_and_a_good_action_plays_on(
     controller.dispatch(Partition(((1,),)))
     look_ahead(student)
     assert controller.session.playback.playing
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_playing", [False, True])
+@pytest.mark.parametrize(
+    ("lesson", "step", "actions"),
+    [
+        ("told-too-early", "when-to-say-done", [Crash(4), Crash(3)]),
+        ("no-new-leader", "keep-the-cluster-without-a-leader", [Crash(1), Restart(5)]),
+        ("repair", "four-things-are-broken", [Restart(1), Restart(2), Restart(3)]),
+    ],
+)
+def test_in_hunts_and_challenges_the_clock_waits_after_each_action(
+    shared_window, lesson, step, actions, is_playing
+):
+    student = at_step(shared_window, lesson, step)
+    controller = student.person.window.controller
+    if is_playing:
+        controller.play()
+    for action in actions:
+        controller.dispatch(action)
+        assert PLAY_OR_ACT in visible_text(student)
+        assert not controller.session.playback.playing
+
+
+@pytest.fixture
+def missed_hunt(shared_window):
+    student = at_step(shared_window, "told-too-early", "when-to-say-done")
+    student.person.window.controller.dispatch(Crash(4))
+    look_ahead(student)
+    student.wait()
+    look_ahead(student)
+    return student
+
+
+@pytest.mark.long
+def test_play_pauses_at_the_result_of_an_attempt(missed_hunt):
+    assert "a majority stores x=1" in missed_hunt.place.sentence.text
+
+
+@pytest.mark.long
+def test_the_tip_of_a_button_does_not_replace_the_result(missed_hunt):
+    before = missed_hunt.place.sentence.text
+    QApplication.sendEvent(missed_hunt.person.window.play_bar, QStatusTipEvent("A tip."))
+    assert missed_hunt.place.sentence.text == before
 
 
 def visible_text(student: Student) -> str:
