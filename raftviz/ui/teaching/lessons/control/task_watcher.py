@@ -107,16 +107,14 @@ class TaskWatcher(QObject):
         from raftviz.teaching.lessons.running import attempts  # noqa: PLC0415 - slow to import
 
         run, outlook, session = self._run, self._outlook, self._controller.session
-        if run is None or not self._attempt:
+        has_clock = not session.is_on_whiteboard
+        if run is None or not self._attempt or not (has_clock or rests(session.moment)):
             return None
-        if session.is_on_whiteboard:
-            if not rests(session.moment):
-                return None
-        elif self._effects_wait:
+        if self._effects_wait:
             return None if self.is_playing else attempts.AttemptFeedback(attempts.PLAY_OR_ACT)
-        elif outlook is None:
+        if has_clock and outlook is None:
             return None
-        elif self.is_playing:
+        if has_clock and outlook and self.is_playing:
             # If the student lets the clock run, no pause will come.
             dead_end = None if session.pauses_after else outlook.dead_end
             if dead_end is None or outlook.loss:
