@@ -14,7 +14,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.lineage import divergence, lineage_of
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Candidate, Leader
 
 _QUIET_US = 150_000
 """The slider shortens a longer period without a milestone."""
@@ -65,6 +65,7 @@ class TermSpan:
     term: int
     leaders: tuple[int, ...]
     had_leader: bool
+    has_candidate: bool
 
     def colored_term(self, moment: Moment) -> int:
         """Return the term whose color the span has, or 0 if it is known that no server leads."""
@@ -79,10 +80,11 @@ class TermSpan:
         if self.leaders:
             names = moment.naming.names(self.leaders)
             verb = "lead" if len(self.leaders) > 1 else "leads"
-            return f"{names} {verb} term {self.term}", names
+            crowded = [", ".join(map(moment.naming.name, self.leaders))] if self.leaders[1:] else []
+            return f"{names} {verb} term {self.term}", names, *crowded
         term = f"term {self.term}"
         # A recording can lack the event in which a server won.
-        if moment.history.is_recording:
+        if moment.history.is_recording or not (self.had_leader or self.has_candidate):
             return (term,)
         return f"{term}: {'leader gone' if self.had_leader else 'election'}", term
 
@@ -109,20 +111,22 @@ class TermIndex(BranchIndex):
             self._add_span(number + 1)
 
     def _add_span(self, count: int) -> None:
-        leads, term = best = max(self._ranks.values(), default=(False, 0))
+        leads, term, has_candidate = best = max(self._ranks.values(), default=(False, 0, False))
         leaders = tuple(server for server, rank in self._ranks.items() if leads and rank == best)
-        if not self._spans or (term, leaders) != (self._spans[-1].term, self._spans[-1].leaders):
-            self._spans.append(TermSpan(count, term, leaders, term in self._led_terms))
+        had_leader = leads or term in self._led_terms
+        span = TermSpan(count, term, leaders, had_leader, has_candidate and not had_leader)
+        if not self._spans or span != attrs.evolve(self._spans[-1], count=count):
+            self._spans.append(span)
         if leaders:
             self._led_terms.add(term)
 
 
-def _rank(host: Host) -> tuple[bool, int]:
-    """Return whether a server is a running leader, and its term. An unknown term counts as 0."""
+def _rank(host: Host) -> tuple[bool, int, bool]:
+    """Return whether a server leads, its term, and whether it is a candidate. An unknown term counts as 0."""
     if "current_term" in host.unknown:
-        return False, 0
-    leads = host.is_up and isinstance(host.server.role, Leader) and "role" not in host.unknown
-    return leads, host.server.current_term
+        return False, 0, False
+    role = host.server.role if host.is_up and "role" not in host.unknown else None
+    return isinstance(role, Leader), host.server.current_term, isinstance(role, Candidate)
 
 
 def move_ends(moment: Moment) -> list[int]:

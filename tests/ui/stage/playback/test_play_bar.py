@@ -87,6 +87,11 @@ def test_the_part_that_the_last_event_has_begun_is_visible(shared_window: Shared
     assert left + 20 < right <= slider.width()
 
 
+def test_an_election_ends_with_its_last_candidate(shared_window: SharedWindow) -> None:
+    slider = shared_window.open(board("elect S1; crash S1")).window.play_bar.slider
+    assert texts(slider) == ["term 1: election", "term 1"]
+
+
 def test_an_isolated_candidate_does_not_replace_the_leader(
     person: Person, slider: TimeSlider
 ) -> None:
