@@ -72,14 +72,13 @@ def test_a_lesson_may_point_at_the_former_title_of_a_button(words, is_former):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("candidate", [1, 2])
-def test_the_selected_candidate_asks_for_the_votes(shared_window, candidate):
+def test_each_candidate_keeps_its_button_whichever_is_selected(shared_window, candidate):
     person = shared_window.open(board("elect S1; elect S2 with S3"))
     person.click_server(candidate)
-    button = next(
-        offer for offer in person.window.logs.moves.offers.all if offer.key == (4, "note")
-    )
-    assert button.move == acts.ReachVoters(candidate, (4,))
-    assert button.look.lines == (f"Ask S4 to vote for S{candidate}",)
+    moves = {offer.key: offer.move for offer in person.window.logs.moves.offers.all}
+    assert moves[4, "note 1"] == acts.ReachVoters(1, (4,))
+    assert moves[4, "note"] == acts.ReachVoters(2, (4,))
+    assert moves[4, "server"] == acts.ReachVoters(candidate, (4,))
 
 
 @pytest.mark.slow

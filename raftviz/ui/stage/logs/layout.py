@@ -64,6 +64,9 @@ FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
 """The text grows only if a card stays this wide. Few servers have larger text and fewer columns."""
 
+_LEAST_CARD = 32
+"""The text shrinks to keep a card this wide. A narrower card has no row of buttons."""
+
 _LEAST_PADDING = 2
 
 _TERM_BESIDE, _MOST_SPARE = 1.7, 1.5
@@ -321,7 +324,7 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         if table.you:  # The logs of a decision do not grow.
             across = room.width / max(_NARROW_ROOM, _HEAD + 2 + log_width)
         wanted = max(room.size, min(across, room.height / (_ROOMY * rows + 7), _LARGEST_PX))
-        wanted = min(wanted, room.width / 32)  # Five entries fit beside a fold.
+        wanted = min(wanted, room.width / _LEAST_CARD)
     if lines:  # The second line needs room beside the tiles, or else below them.
         below = room.height / ((ONE_LINE_BELOW + 0.1) * rows + 7)
         beside = _PLAIN_HEAD + log_width + _NOTE if room.fits_contents else _SHORT_CARD
@@ -335,7 +338,7 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
         return round(room.needs.head * size)
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
-    has_buttons = room.has_menus and room.width >= _NARROW_ROOM * size
+    has_buttons = room.has_menus and room.width >= _LEAST_CARD * size
     wide = max(_HEAD if has_buttons else _PLAIN_HEAD, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
@@ -352,7 +355,7 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     if not (lines and room.has_notes):
         highest = TWO_LINES_BELOW if lines or needs else ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
-    has_room = pitch >= _WITH_BUTTONS * size and room.width >= _NARROW_ROOM * size
+    has_room = pitch >= _WITH_BUTTONS * size and room.width >= _LEAST_CARD * size
     has_buttons = room.has_menus and has_room and rows < 7
     if pitch >= _ROOMY * size:
         lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.

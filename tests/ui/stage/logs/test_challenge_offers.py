@@ -18,9 +18,9 @@ def person(shared_window):
     return shared_window.open(board("elect S1"))
 
 
-def play(person, challenge, *moves):
+def play(person, challenge, *moves, size=(1366, 768)):
     """Open a challenge, and make moves. A text is the name of a button."""
-    person.window.resize(1366, 768)
+    person.window.resize(*size)
     assert person.window.lessons.open(challenge)
     for move in moves:
         if isinstance(move, str):
@@ -39,6 +39,21 @@ def shown(person):
 def test_a_voter_can_be_asked_again(person):
     play(person, "every-yes-counts", Elect(1), ReachVoters(1, (2,)))
     assert shown(person).count("The vote request of S1 reaches S2") == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("size", [(1366, 768), (1024, 700)])
+def test_three_candidates_have_their_buttons_in_the_order_of_their_names(person, size):
+    play(person, "three-split-votes", Elect(3), Elect(1), Elect(2), size=size)
+    lefts = {it.move: it.box.x for it in person.window.logs.moves.offers.all if it.look}
+    first, second, third = (lefts[ReachVoters(candidate, (4,))] for candidate in (1, 2, 3))
+    assert first < second < third
+
+
+@pytest.mark.long
+def test_the_cards_keep_their_buttons_in_a_small_window(person):
+    play(person, "three-split-votes", size=(1024, 700))
+    assert Elect(1) in [offer.move for offer in person.window.logs.moves.offers.all]
 
 
 def test_a_candidate_can_ask_after_its_rival_has_won(person):

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from raftviz.core.explain.member_changes import change_at
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
-from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import MARGIN, MENU_BUTTON, MISHAP_ARROW, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.headings import receipts_line
 from raftviz.ui.stage.logs.pieces import (
@@ -22,7 +22,14 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.row_pieces import widest_span
-from raftviz.ui.stage.model.cards.offers import PLUS, BoardCommand, CardOffer, Offered, VisibleCards
+from raftviz.ui.stage.model.cards.offers import (
+    PLUS,
+    BoardCommand,
+    CardOffer,
+    Offered,
+    VisibleCards,
+    button_width,
+)
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 _BUTTONS = (4.1, 5.9, MENU_BUTTON)
@@ -30,6 +37,9 @@ _BUTTONS = (4.1, 5.9, MENU_BUTTON)
 
 _BUTTONS_WITH_ARROW = (3.3, 7.2, 1.5)
 """The widths in the row of a leader, whose first button is never the longer “Restart”."""
+
+_GAP = 4
+"""The distance between a button and the next button or text, in pixels."""
 
 
 @attrs.frozen
@@ -57,7 +67,12 @@ def visible_cards(table: LogsTable, grid: LogGrid) -> VisibleCards:
     """Return the part of a table that has room for offers."""
     rows = grid.places.visible if grid.room.has_menus else ()
     servers = [table.rows[at].server for at in rows]
-    return VisibleCards(servers, grid.indexes, grid.places.has_buttons, grid.room.has_mishaps)
+    size, has_mishaps = grid.shape.small, grid.room.has_mishaps
+    line = grid.note.x + grid.note.w - min(grid.note.x, grid.shape.right)
+    spacing = round(MISHAP_ARROW * size) * has_mishaps + _GAP
+    return VisibleCards(
+        servers, grid.indexes, grid.places.has_buttons, has_mishaps, line, size, spacing
+    )
 
 
 class MoveOffers:
@@ -149,19 +164,16 @@ class MoveOffers:
         grid, size = self.grid, self._size
         y, high = self._bottom_line(at, grid.machine.h if grid.machine else grid.shape.high)
         x, left = grid.note.x + grid.note.w, min(grid.note.x, grid.shape.right)
-        for taken in map(self._width_of, offer.beside):
+        for taken in (button_width(label, size) for label in offer.beside):
             if x - taken + self._arrow >= left:
-                x -= taken + self._arrow + 4
-        wide = self._width_of(offer.words[0])
+                x -= taken + self._arrow + _GAP
+        wide = button_width(offer.words[0], size)
         if x - wide + self._arrow < left:
             return None
         wide = min(wide + self._arrow if offer.mishaps else wide, int(x - left))
         box, look = Box(x - wide, y, wide, high), CapsuleLook(offer.words, "offer", size)
         place = f"{offer.spot} {offer.number}" if offer.number else offer.spot
         return MoveOffer(offer.server, place, offer.move, box, look, offer.is_quiet)
-
-    def _width_of(self, label: str) -> int:
-        return round(text_width(label, self._size) + self._size / 2)
 
     def _bottom_line(self, at: int, taken: float) -> tuple[float, float]:
         """Return the top and the height of buttons at the bottom of a card, below the ``taken`` height."""
@@ -231,5 +243,7 @@ def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
 
 def _free_part(box: Box, line: int, taken: list[Box]) -> Box:
     """Return the largest free part of a text's box: beside the ``taken`` boxes, or in its first or last line."""
-    parts = box, box._replace(y=box.y + box.h - line, h=line), box._replace(h=line)
+    taken = [it._replace(w=it.w + _GAP) if it.x < box.x else it for it in taken]
+    tops = box.y + box.h - line, box.y, box.y - line // 5  # The first line can rise a little.
+    parts = box, *(box._replace(y=top, h=line) for top in tops)
     return max([widest_span(part, taken) for part in parts], key=lambda part: part.w * part.h)

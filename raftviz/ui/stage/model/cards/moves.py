@@ -39,7 +39,7 @@ _FIRST_OFFERS = 2
 """This number of a server's offers have a button. The next button opens the menu."""
 
 _RIVAL_OFFERS = 2
-"""In a challenge, this number of the moves that arrive at a server have a button."""
+"""In a challenge, this number of the moves that arrive at a server have a button, besides vote requests."""
 
 _WORDS = {
     BoardCommand.WRITE: acts.Request.word,
@@ -48,10 +48,21 @@ _WORDS = {
 }
 
 
+@attrs.frozen
+class _Arrival:
+    """A button at the end of a card. Without a move, its place stays empty."""
+
+    move: Offered | None
+    label: str
+    is_quiet: bool = False
+    room: str = ""
+    """The label for which the next button leaves room, if this is not the button's own label."""
+
+
 class CardMoves:
     """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest.
 
-    A challenge is won with unusual moves. So its cards also offer the requests of the rivals.
+    Each candidate can ask for votes. A challenge needs unusual moves, so there each leader can copy too.
     """
 
     def __init__(
@@ -72,6 +83,19 @@ class CardMoves:
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._rests = not self._is_whiteboard or rests(state.moment)
         self._election = self._acting_election()
+        self._elections = [*self._open_elections()]
+
+    def _open_elections(self) -> Iterator[ShownElection]:
+        """Yield the elections in the order of their buttons, from right to left."""
+        if not self._is_whiteboard or self._selected in self._leaders:
+            return
+        moment, acting = self.state.moment, self._election
+        for server, host in sorted(self._cluster.hosts.items(), reverse=True):
+            is_candidate = host.is_up and isinstance(host.server.role, Candidate)
+            if acting and acting.candidate == server and acting.prospect is not Prospect.WON:
+                yield acting
+            elif is_candidate and moment.secrecy.shows_elections:
+                yield election_at(moment, server, host.server.current_term)
 
     def _acting_election(self) -> ShownElection | None:
         if not self._is_whiteboard or self._selected in self._leaders:
@@ -153,11 +177,20 @@ class CardMoves:
             chosen = sorted(possible, key=itemgetter(1))[:_RIVAL_OFFERS]
         else:
             chosen = [*islice(possible, 1)]
-        buttons = [(move, label, False) for move, label in self._requests_to_leader(server)]
-        buttons += [(offer.action, offer.label, is_quiet) for offer, is_quiet in chosen]
-        for number, (move, label, is_quiet) in enumerate(buttons):
-            yield CardOffer(server, "note", move, (label,), number, is_quiet, beside)
-            beside += (label,)
+        first = [_Arrival(move, label) for move, label in self._requests_to_leader(server)]
+        last: list[_Arrival] = []
+        for offer, is_quiet in chosen:
+            group = first if isinstance(offer.action, acts.FinishWrite) else last
+            group.append(_Arrival(offer.action, offer.label, is_quiet))
+        votes = self._vote_buttons(server, leader, is_short=False)
+        line = first + votes + [button for button in last if not button.is_quiet]
+        if not visible.fits([*beside, *(button.room or button.label for button in line)]):
+            votes = self._vote_buttons(server, leader, is_short=True)
+        for number, button in enumerate(first + votes + last):
+            if button.move is not None:
+                words = (button.label,)
+                yield CardOffer(server, "note", button.move, words, number, button.is_quiet, beside)
+            beside += (button.room or button.label,)
 
     def _requests_to_leader(self, server: int) -> Iterator[tuple[Offered, str]]:
         """Yield the read and the change of members with their labels, if a challenge allows them."""
@@ -176,51 +209,67 @@ class CardMoves:
         moment = self.state.moment
         if has_held_write(self._cluster.hosts[server]):
             yield server_offer(moment, acts.FinishWrite, server), False
-        if votes := [*self._votes(server)]:
-            yield from ((offer, False) for offer in votes)
-        elif self._repeats_votes:
-            yield from self._further_vote(server, leader)
         if leader:
             is_needed = self._rests and self._has_no_slot(leader, server)
             yield moves.copy_offer(moment, leader, server), not is_needed
         if not visible.has_buttons and server in self._leaders:
             yield timer_offer(moment, server), False
         if self._shows_rivals and self._selected not in self._leaders:
-            yield from ((offer, False) for offer in self._rival_requests(server, leader))
+            yield from ((offer, False) for offer in self._rival_copies(server, leader))
 
-    def _rival_requests(self, server: int, leader: int) -> Iterator[Offer]:
-        """Yield the entries and vote requests of the leaders and candidates that do not act."""
-        moment, candidate = self.state.moment, self._election.candidate if self._election else 0
+    def _rival_copies(self, server: int, leader: int) -> Iterator[Offer]:
+        """Yield the copies from the leaders that do not act."""
         for rival in self._leaders:
             if rival not in (server, leader) and missing_indexes(self._cluster, rival, server):
-                yield moves.copy_offer(moment, rival, server)
-        for rival, host in self._cluster.hosts.items():
-            if rival not in (server, candidate) and isinstance(host.server.role, Candidate):
-                yield moves.vote_offer(moment, rival, server)
+                yield moves.copy_offer(self.state.moment, rival, server)
 
-    def _votes(self, server: int) -> Iterator[Offer]:
-        moment, election = self.state.moment, self._election
-        if election is None:
-            return
+    def _vote_buttons(self, server: int, leader: int, *, is_short: bool) -> list[_Arrival]:
+        """Return a place for each candidate, so that a click on one button does not move the others."""
+        moment, buttons = self.state.moment, []
+        for election in self._elections:
+            room = moves.vote_offer(moment, election.candidate, server).label
+            if is_short:
+                room = f"Ask for {moment.naming.name(election.candidate)}"
+            offer, is_quiet = next(self._votes(election, server, leader), (None, False))
+            if offer is None or offer.obstacle:
+                buttons.append(_Arrival(None, room))
+            elif is_short:
+                label = {"reach-all": "Ask all", "timeout": "Time out"}.get(offer.id, room)
+                buttons.append(_Arrival(offer.action, label, is_quiet, room))
+            else:
+                buttons.append(_Arrival(offer.action, offer.label, is_quiet, room))
+        return buttons if any(button.move for button in buttons) else []
+
+    def _votes(
+        self, election: ShownElection, server: int, leader: int
+    ) -> Iterator[tuple[Offer, bool]]:
+        """Yield the moves of an election on a card, the most useful first, and whether each is quiet."""
+        moment = self.state.moment
         candidate, unasked = election.candidate, moves.unasked_voters(moment, election)
-        if server == candidate and election.prospect is Prospect.NEXT_TERM:
-            yield moves.move_offer(moment, "timeout", "Try the next term", acts.Elect(server))
+        is_acting = election is self._election
+        if is_acting and server == candidate and election.prospect is Prospect.NEXT_TERM:
+            yield (
+                moves.move_offer(moment, "timeout", "Try the next term", acts.Elect(server)),
+                False,
+            )
         may_win = election.prospect in (Prospect.OPEN, Prospect.UNKNOWN)
         if unasked and (may_win or candidate == self._selected):
             if server == candidate:
-                yield moves.all_votes_offer(moment, candidate)
+                yield moves.all_votes_offer(moment, candidate), False
             elif server in unasked:
-                yield moves.vote_offer(moment, candidate, server)
+                yield moves.vote_offer(moment, candidate, server), False
+        if self._repeats_votes and server in (*election.answers, *election.unasked):
+            yield from self._further_vote(election, server, leader)
 
-    def _further_vote(self, server: int, leader: int) -> Iterator[tuple[Offer, bool]]:
+    def _further_vote(
+        self, election: ShownElection, server: int, leader: int
+    ) -> Iterator[tuple[Offer, bool]]:
         """Yield a repeated or hopeless vote request. A challenge or a selected candidate shows it."""
-        moment, election = self.state.moment, self._election
-        if election is None or server not in (*election.answers, *election.unasked):
-            return
-        offer = moves.vote_offer(moment, election.candidate, server)
+        moment, candidate = self.state.moment, election.candidate
+        offer, name = moves.vote_offer(moment, candidate, server), moment.naming.name
         if server not in moves.unasked_voters(moment, election):
-            offer = attrs.evolve(offer, label=f"Ask {moment.naming.name(server)} again")
-        is_shown = self._shows_rivals or election.candidate == self._selected
+            offer = attrs.evolve(offer, label=f"Ask {name(server)} again for {name(candidate)}")
+        is_shown = self._shows_rivals or candidate == self._selected
         if is_shown or not (leader or server in self._leaders):
             yield offer, not is_shown
 

@@ -2,12 +2,14 @@
 
 from collections.abc import Sequence
 from enum import Enum
+from math import inf
 from typing import Literal
 
 import msgspec
 
 from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.sim.actions import types as acts
+from raftviz.ui.base.theme.geometry import text_width
 
 
 class BoardCommand(Enum):
@@ -59,3 +61,17 @@ class VisibleCards(msgspec.Struct, frozen=True, gc=False):
     indexes: Sequence[int]
     has_buttons: bool
     has_mishaps: bool = False
+    line: float = inf
+    """The width for the moves that arrive at a server. This and the following lengths are in pixels."""
+    text_size: int = 12
+    spacing: int = 0
+
+    def fits(self, labels: Sequence[str]) -> bool:
+        """Return whether a card has room for arriving moves with these labels."""
+        widths = (button_width(label, self.text_size) + self.spacing for label in labels)
+        return sum(widths) - self.spacing <= self.line
+
+
+def button_width(label: str, size: int) -> int:
+    """Return the width of the button of an arriving move."""
+    return round(text_width(label, size) + size / 2)
