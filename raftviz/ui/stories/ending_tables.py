@@ -100,7 +100,8 @@ def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) ->
 
 def _side_by_side(tables: list[LogsTable]) -> list[LogsTable]:
     machines = tuple(table.fullest_machine for table in tables)
-    return [attrs.evolve(table, compared_machines=machines) for table in tables]
+    last = max(table.used_index for table in tables)
+    return [attrs.evolve(it, compared_machines=machines, compared_index=last) for it in tables]
 
 
 def _content(table: LogsTable) -> object:

@@ -17,6 +17,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.teaching.lessons.library.catalog import LessonFile, find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.core.sim.whiteboards import board
 from tests.course import shipped_lessons
 from tests.teaching.lessons.lesson_steps import holds, step_of
 from tests.teaching.lessons.sample_lessons import start_lesson
@@ -191,6 +192,11 @@ def test_the_first_stale_read_breaks_two_receipts() -> None:
     run.solve(run.current.step)
     harm = harm_at(run.session.moment, run.session.violations)
     assert [receipt.text for receipt in harm.receipts] == ["Bob: seat 2", "1 seat sold"]
+
+
+def test_a_heartbeat_that_erases_a_vote_does_not_sound_harmless() -> None:
+    session = board("variant-on vote_reset_in_term; elect S1 with S2; copy S1 -> S2", "3")
+    assert moment_headline(session.moment, []).sentence.endswith("reached S2.")
 
 
 def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> None:

@@ -330,14 +330,17 @@ class _MoveTeller:
         ]
         if heard and not (self._changed_logs() or self._of_kind(MilestoneKind.APPEND)):
             numbers, servers, senders = zip(*heard, strict=True)
-            informed = {
-                record.part
+            changes = [
+                (record.before.server, self._hosts[record.part].server)
                 for _, record, _ in self._received
                 if isinstance(record.before, Host) and record.part in servers
-                if record.before.server.current_term < self._hosts[record.part].server.current_term
-            }
+            ]
+            informed = {new.id for old, new in changes if old.current_term < new.current_term}
+            erased = {new.id for old, new in changes if old.voted_for and not new.voted_for}
             secrecy, effect = self._moment.secrecy, ", and changed no log."
-            if informed and not (secrecy.precedes_terms or secrecy.hides_conclusions):
+            if erased - informed:
+                effect = "."  # A request that erases a vote must not sound harmless.
+            elif informed and not (secrecy.precedes_terms or secrecy.hides_conclusions):
                 effect = ". {informed} learned of <term> {term}."
             sentence = say(
                 "The request of the <leader> {leader} reached {servers}" + effect,

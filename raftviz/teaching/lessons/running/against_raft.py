@@ -20,6 +20,7 @@ from raftviz.core.sim.actions.types import VariantAction, Wake
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import ms_text
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.variants import variant_named
 from raftviz.tools.search.verdict.raft_difference import raft_difference
@@ -67,7 +68,8 @@ class RepeatedMove:
         after = self.after
         found = raft_difference(self.before.changed.state, after.changed.state, after.raft)
         # With the clock, Raft can do the same a little later.
-        opening = "With" if after.raft.network.is_whiteboard else "At this moment, with"
+        time = ms_text(after.raft.time_us)
+        opening = "With" if after.raft.network.is_whiteboard else f"At {time} ms, with"
         return f"{opening} Raft's rule, {found.in_raft}." if found else ""
 
     @property

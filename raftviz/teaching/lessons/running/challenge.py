@@ -1,6 +1,6 @@
 """Count the student's actions in a challenge, and find forbidden actions."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 import attrs
 
@@ -31,6 +31,14 @@ def action_names(words: Sequence[str]) -> list[str]:
 def counted_groups(actions: Sequence[Action], rules: ChallengeRules) -> list[list[int]]:
     """Return the indexes of the actions, in groups that a challenge counts as one."""
     return group_moves(actions) if rules.counts_moves else [[at] for at in range(len(actions))]
+
+
+def counted_events(
+    actions: Mapping[int, Action], rules: ChallengeRules
+) -> tuple[tuple[int, ...], ...]:
+    """Group actions like ``counted_groups``, but return their keys, which are the numbers of their events."""
+    numbers, groups = [*actions], counted_groups([*actions.values()], rules)
+    return tuple(tuple(numbers[at] for at in group) for group in groups)
 
 
 def best_known(lesson: Lesson) -> int:

@@ -4,7 +4,7 @@ The proofs assume that disks keep their data. If the solution or a bug can break
 """
 
 import ast
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 
 from raftviz.core.analysis.answers import check_assumptions, fate_at
 from raftviz.core.analysis.clusters import NoPositionError, position_at
@@ -15,6 +15,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
@@ -58,9 +59,10 @@ def why_impossible(
 class _Proofs:
     """Each method returns a clause that says why something can never become true, or ""."""
 
-    def __init__(self, world: World, kinds: Iterable[type[acts.Action]]) -> None:
+    def __init__(self, world: World, kinds: Collection[type[acts.Action]]) -> None:
         rules = {variant_named(bug).rule for bug in world.network.all_variants}
         self._world = world
+        self._leaders_stay = world.network.is_whiteboard and acts.Crash not in kinds
         self._keeps_data = (
             all(issubclass(kind, _ORDINARY_ACTIONS) for kind in kinds)
             and rules <= _COUNTING_RULES
@@ -79,15 +81,19 @@ class _Proofs:
         needed = requirement_of(part)
         if needed.name == "did" and self._is_exceeded(needed, part):
             activity = acts.BY_WORD[needed.arguments[0]].activity
-            how_often = " so often" if needed.value else ""
-            return f"you may not {activity}{how_often} in this task"
+            most = int(str(needed.value)) - (needed.relation == "<")
+            times = "once" if most == 1 else f"{most} times"
+            limit = f" more than {times}" if most > 0 else ""
+            return f"you may not {activity}{limit} in this task"
         if needed.name == "connected" and self._is_exceeded(needed, part):
             return "too many servers have exchanged messages"
         if not self._keeps_data:
             return ""
         needs_leader = Requirement("any_leader") in map(requirement_of, others)
+        needs_split = Requirement("vote_is_split") in map(requirement_of, others)
         return (
-            self._of_numbers(needed, part)
+            (needs_split and self._of_split_vote(needed))
+            or self._of_numbers(needed, part)
             or self._of_kept_entries(needed, needs_leader=needs_leader)
             or self._of_lost_entries(needed)
         )
@@ -99,6 +105,15 @@ class _Proofs:
         assert isinstance(part, ast.Compare)
         relation = ast.GtE() if needed.relation == "<" else ast.Gt()
         return holds(ast.Compare(part.left, [relation], part.comparators), self._world)
+
+    def _of_split_vote(self, needed: Requirement) -> str:
+        match needed:
+            case Requirement("term", (), "==", int(term)) if self._leaders_stay:
+                for record in self._world.branch.records(0):
+                    winner = record.after if record.has(WIN_ELECTION) else None
+                    if isinstance(winner, Host) and winner.server.current_term == term:
+                        return f"S{winner.id} has won term {term}, so this vote is not split"
+        return ""
 
     def _of_numbers(self, needed: Requirement, part: ast.expr) -> str:
         match needed:

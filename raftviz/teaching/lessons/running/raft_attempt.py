@@ -14,7 +14,7 @@ from raftviz.core.sim.actions.types import Action, VariantAction, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.parsing.challenge_rules import MOVE_KINDS
-from raftviz.teaching.lessons.running.challenge import ActionCount, counted_groups
+from raftviz.teaching.lessons.running.challenge import ActionCount, counted_events
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import shared_events
 
@@ -84,9 +84,7 @@ class RaftAttempt(Detour):
 
     def count_actions(self) -> ActionCount:
         """Count the student's moves up to the displayed time, including those of the replay."""
-        own = self._own_actions
-        numbers, groups = [*own], counted_groups([*own.values()], self._rules)
-        moves = tuple(tuple(numbers[at] for at in move) for move in groups)
+        moves = counted_events(self._own_actions, self._rules)
         return ActionCount(len(moves), moves=moves)
 
     def make_replay_undoable(self) -> None:

@@ -19,6 +19,8 @@ _REFUSING = frozenset({
 })  # fmt: skip
 """The rules that a server gives as its reason only if it rejects, ignores or postpones something."""
 
+_LATE = why.IGNORE_LATE_VOTE, why.IGNORE_LATE_ANSWER
+
 _SUCCESSES = (
     why.WIN_ELECTION,
     why.STORE_ENTRIES,
@@ -30,26 +32,28 @@ _SUCCESSES = (
 
 
 def refusing_rules(moment: Moment) -> list[Rule]:
-    """Return the rules behind the refusals in the move that has just ended."""
+    """Return the rules behind the refusals in the move that has just ended, in the order of events."""
     if not rests(moment):
         return []
     first = next(moment.branch.act_numbers(0, moment.count), 0)
-    by_server: dict[int, list[str]] = {}
+    refusals, deposed = list[tuple[int, str]](), set[int]()
     for record in moment.branch.records(first, moment.count):
+        if record.part in deposed and record.has(*_LATE):
+            continue  # This only follows from the refusal that has made the server step down.
+        if record.has(why.STEP_DOWN):
+            deposed.add(record.part)
         if record.has(*_SUCCESSES):
-            by_server.pop(record.part, None)
+            refusals = [(server, rule) for server, rule in refusals if server != record.part]
         elif isinstance(record.before, Host):
-            by_server.setdefault(record.part, []).extend(_refusals(record, record.before.server))
-    ids = dict.fromkeys(rule for rules in by_server.values() for rule in rules)
+            refusals += [(record.part, rule) for rule in _refusals(record, record.before.server)]
+    ids = dict.fromkeys(rule for _, rule in refusals)
     return [RULES[rule] for rule in ids]
 
 
 def _refusals(record: Record, server: Server) -> Iterator[str]:
     event, role = record.event, server.role
     rules = [because.reason.rule for because in record.because]
-    is_late = isinstance(role, Follower) and record.has(
-        why.IGNORE_LATE_VOTE, why.IGNORE_LATE_ANSWER
-    )
+    is_late = isinstance(role, Follower) and record.has(*_LATE)
     if "own-entry-first" in fired(record):
         yield "own-entry-first"
     elif is_late or (isinstance(event, Acted) and event.note) or record.has(extension.HAS_NO_VOTE):

@@ -13,7 +13,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
-from raftviz.teaching.lessons.running.challenge import ActionCount, counted_groups, is_in
+from raftviz.teaching.lessons.running.challenge import ActionCount, counted_events, is_in
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 from raftviz.teaching.lessons.running.slider_goals import positions_number, solution_of
@@ -152,8 +152,7 @@ class StepObserver:
         forbidden = tuple(word for word in words if not rules.allows(word))
         if not rules.lists_moves:
             return ActionCount(len(own), forbidden, by_lesson)
-        numbers, groups = [*own], counted_groups([*own.values()], rules)
-        moves = tuple(tuple(numbers[at] for at in move) for move in groups)
+        moves = counted_events(own, rules)
         start = self._progress.current.student_start
         leaves = shared_events(start, branch) < start.count
         return ActionCount(len(moves), forbidden, by_lesson, moves, leaves)

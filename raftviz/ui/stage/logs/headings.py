@@ -86,7 +86,7 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     return (
         ScenePart(index_pieces, (grid, lines.indexes, *ends, table.machine_title)),
         ScenePart(_hidden_row, (grid, lines.indexes)) if table.hides_committed_row else row,
-        ScenePart(receipt_pieces, (grid, whole, kept, table.used_index)),
+        ScenePart(receipt_pieces, (grid, whole, kept, max(table.used_index, table.compared_index))),
     )
 
 

@@ -127,9 +127,20 @@ def test_the_story_names_the_rule_that_prevents_the_harm(variant: str, rule: str
 
 def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
     ending = stored_story("commit_any_term").endings[1].text
-    assert ending.startswith(
-        "All moves are possible, but the result differs. No ticket was ever issued to Ann."
-    )
+    assert ending.startswith("No ticket was ever issued to Ann.")
+
+
+@pytest.mark.parametrize(
+    ("variant", "result"),
+    [("vote_never_saved", "leads term 1."), ("read_unconfirmed", "still waits for a response.")],
+)
+def test_rafts_ending_says_how_the_result_differs(variant: str, result: str) -> None:
+    assert result in stored_story(variant).endings[1].text
+
+
+def test_both_endings_give_a_receipt_the_same_room() -> None:
+    story = story_of(HALF + "elect S1 with S2\n")
+    assert [ending.table.compared_index for ending in story.endings] == [1, 1]
 
 
 @pytest.mark.parametrize(
@@ -158,7 +169,8 @@ def test_the_story_begins_where_the_rule_acts_in_the_preparation() -> None:
 
 def test_with_the_clock_a_written_rule_differs_between_two_actions() -> None:
     story = story_of('raft 1\ncluster 5\nvariant-on "wins: votes >= 2"\ntimeout S1\nat 100ms\n')
-    assert story.turning_texts[0] == "At this moment, with Raft's rule, S1 does not win."
+    turn_ms = story.run.stops[story.run.turning_stop].time_us / 1000
+    assert story.turning_texts[0] == f"At {turn_ms:.2f} ms, with Raft's rule, S1 does not win."
     assert story.turning_texts[1].endswith("A candidate needs the votes of a majority.")
 
 

@@ -32,6 +32,7 @@ from raftviz.ui.teaching.lessons.cards.against_raft_cards import (
     AgainstRaftCard,
 )
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
+from tests.core.sim.whiteboards import board
 from tests.teaching.lessons.challenge_variations import (
     CHALLENGES,
     offered_moves,
@@ -129,6 +130,16 @@ def test_a_successful_move_names_no_rule(moves: str) -> None:
     assert not refusing_rules(session.moment)
 
 
+def test_refusals_come_in_their_order_and_without_after_effects() -> None:
+    session = board(
+        "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S2 with S3; "
+        "request get x to S1; copy S1 -> S2 S3",
+        "3 reads=index",
+    )
+    rules = [rule.id for rule in refusing_rules(session.moment)]
+    assert rules == ["refuse-old-leader", "confirm-leader"]
+
+
 @pytest.mark.parametrize(
     ("old", "new", "is_offered"),
     [
@@ -186,6 +197,10 @@ def test_the_column_has_the_goal_the_moves_and_the_refusing_rule(person: Person)
     move(person, acts.ReachVoters(3, (2,)))
     for text in ("Elect two leaders", "S2 says no", RULES["vote-once"].text):
         assert text in words(person)
+
+
+def test_a_single_step_has_no_progress_bar(person: Person) -> None:
+    assert place(person)._segments.isHidden()
 
 
 def test_only_the_moves_of_the_challenge_are_possible(person: Person) -> None:

@@ -143,6 +143,8 @@ class LogsTable:
     """The heading of the state machines, or "" if the cards do not show them."""
     compared_machines: tuple[MachineView | None, ...] = ()
     """The state machines of all pictures that stand side by side, and so must show the same seats."""
+    compared_index: int = 0
+    """The last used index of these pictures. A receipt has the same room, and so the same words, in each."""
     is_machine_topic: bool = False
     has_chosen_machine: bool = False
     """Whether the run has another state machine than the usual map, which may thus be its topic."""

@@ -109,7 +109,7 @@ class RefusalCard(StepCard):
     """Quotes the rules of Raft that have stopped the last move."""
 
     def __init__(self, attempt: RaftAttempt, controller: SessionController) -> None:
-        self._attempt, self.rules = attempt, text_label(tone="accent")
+        self._attempt, self.rules = attempt, text_label(scale=READING_SCALE)
         super().__init__("", self.rules)
         self.remove_box()
         controller.state_changed.connect(self._refresh)
@@ -117,5 +117,5 @@ class RefusalCard(StepCard):
 
     def _refresh(self) -> None:
         rules = refusing_rules(self._attempt.moment)
-        self.rules.setText("\n".join(f"Raft's rule ({it.section}): {it.text}" for it in rules))
+        self.rules.setText("\n\n".join(f"Raft's rule ({it.section}): {it.text}" for it in rules))
         self.rules.setVisible(bool(rules))

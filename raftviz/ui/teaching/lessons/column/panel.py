@@ -385,8 +385,8 @@ class LessonPanel(View):
         is_focused = self.lessons.active.view.is_focused
         self._page.setHidden(run is None and not is_slide)
         self._title.setHidden(run is None or is_focused or is_slide)
-        for control in (self._segments, self.buttons):
-            control.setHidden(run is None or is_bare)
+        self._segments.setHidden(run is None or is_bare or len(run.lesson.steps) == 1)
+        self.buttons.setHidden(run is None or is_bare)
         self._part.setHidden(
             run is None or is_bare or (is_focused and not self.lessons.homework_item)
         )

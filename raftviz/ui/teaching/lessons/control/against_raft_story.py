@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.running.against_raft import (
 )
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.teaching.lessons.running.ending_contrast import ending_contrast, has_wrong_value
+from raftviz.tools.consequences.delay import still_waiting
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
@@ -105,13 +106,11 @@ def _endings(
         )
     result, result_in_raft = contrast or ("", "")
     text = f"{result} {harm}".strip() or "The moves reach the goal."
-    sentences = [result_in_raft or _possible_moves(repetition)]
-    if harm_in_raft:
-        sentences.append(harm_in_raft)
-    else:
-        sentences += _tickets(changed, raft.moment)
-        if harm:
-            sentences.append("No guarantee is violated.")
+    tickets = () if harm_in_raft else _tickets(changed, raft.moment)
+    outcome = " ".join([result_in_raft or _possible_moves(repetition), *tickets]).strip()
+    sentences = [outcome or _other_result(changed.moment, raft.moment)]
+    if harm or harm_in_raft:
+        sentences.append(harm_in_raft or "No guarantee is violated.")
     tone = "broken" if harm else "strong"
     tone_in_raft = "broken" if harm_in_raft else "good"
     return (
@@ -124,9 +123,15 @@ def _possible_moves(repetition: RaftRepetition) -> str:
     if repetition.turning_move is None:
         return "Both runs look the same."
     impossible = sum(bool(move.obstacle) for move in repetition.moves)
-    if impossible:
-        return f"Raft makes {counted(impossible, 'move')} impossible."
-    return "All moves are possible, but the result differs."
+    return f"Raft makes {counted(impossible, 'move')} impossible." if impossible else ""
+
+
+def _other_result(changed: Moment, raft: Moment) -> str:
+    """Say how Raft's run ends, if it has the same moves and the same tickets."""
+    for operation in still_waiting(raft, changed):
+        return f"{raft.naming.name(operation.command.client)} still waits for a response."
+    contrast = ending_contrast(changed, raft)
+    return contrast[1] if contrast else "All moves are possible, but the result differs."
 
 
 def _harm(run: ContinuationSession) -> str:

@@ -13,7 +13,7 @@ from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import ONLY_WATCHING, WATCHED_STORY
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model.lesson import ChallengeRules
-from raftviz.teaching.lessons.running.challenge import ActionCount, counted_groups
+from raftviz.teaching.lessons.running.challenge import ActionCount, counted_events
 from raftviz.teaching.lessons.running.move_list import move_lines
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.puzzles.move_count import in_played_order
@@ -58,8 +58,7 @@ def _moves(solution: Session, rules: ChallengeRules) -> tuple[tuple[int, ...], .
         for number in sorted(branch.act_numbers(solution.count, len(branch)))
         if isinstance(event := branch[number].event, Acted) and not event.note
     }
-    numbers, groups = [*actions], counted_groups([*actions.values()], rules)
-    return tuple(tuple(numbers[at] for at in move) for move in groups)
+    return counted_events(actions, rules)
 
 
 def _before(solution: Session, number: int) -> Cursor:
