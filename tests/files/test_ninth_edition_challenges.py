@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.lessons.control.solution_story import story_of_solution
 from tests.files import stored_meaning
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped")]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-9-challenges"
 STORED = json.loads((FILES / "results.json").read_text(encoding="utf-8"))
