@@ -93,6 +93,31 @@ def all_copies_offer(moment: Moment, leader: int) -> Offer:
     return move_offer(moment, "timeout", "Copy to all" if has_news else "Heartbeat", move)
 
 
+def clicks_of(moment: Moment, act: acts.Action) -> list[acts.Action]:
+    """Split a possible action into clicks. A click is a timeout, or reaches one server or all of them."""
+    move = act.resolved(moment.state)
+    if not (isinstance(move, acts.Elect | acts.ReachVoters | acts.Copy) and move.receivers):
+        return [act]
+    sender, receivers = move.reach.sender, move.reach.receivers
+    clicks: list[acts.Action] = []
+    if isinstance(move, acts.Elect):
+        clicks.append(acts.Elect(sender))
+        move = acts.ReachVoters(sender, receivers, move.mishap)
+        everyone = tuple(
+            server
+            for server in moment.servers
+            if not acts.Elect(sender, (server,)).why_not(moment.state)
+        )
+    elif isinstance(move, acts.ReachVoters):
+        term = moment.state.hosts[sender].server.current_term
+        everyone = unasked_voters(moment, election_at(moment, sender, term))
+    else:
+        everyone = reachable(moment.state, acts.Copy, sender)
+    if {*receivers} == {*everyone}:
+        return [*clicks, move]
+    return [*clicks, *(attrs.evolve(move, receivers=(server,)) for server in receivers)]
+
+
 def sent_moves(moment: Moment, sender: int) -> Iterator[Offer]:
     """Yield the requests of a candidate or leader to each server, and those of a candidate to all."""
     role = moment.state.hosts[sender].server.role

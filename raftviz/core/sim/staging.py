@@ -19,6 +19,8 @@ class Permissions:
     why_forbidden: str = ""
     is_strict: bool = False
     """Whether even a typed action must not be forbidden, and the position cannot be edited."""
+    counts_clicks: bool = False
+    """Whether each click counts, so that a typed move must be made as its clicks."""
 
     def obstacle(self, *words: str) -> str:
         """Return why the actions with these first words are not all permitted, or an empty text."""

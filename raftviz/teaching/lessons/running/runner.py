@@ -133,8 +133,9 @@ class LessonRun:
         """The student's part in the current step. On a slide, actions happen in a copy, so all are permitted."""
         if self.is_slide:
             return staging_of(self.session.history, self.current)
+        counts_clicks = self.lesson.lists_moves and not self.lesson.counts_moves
         permissions = Permissions(
-            self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.lists_moves
+            self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.lists_moves, counts_clicks
         )
         staging = staging_of(self.session.history, self.current, permissions)
         if self.session.count < min(self.current.student_start.count, self.current.position.count):

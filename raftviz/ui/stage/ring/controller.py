@@ -1,5 +1,8 @@
 """The controller that plans partitions and performs typed actions."""
 
+from raftviz.core.offers.moves import clicks_of
+from raftviz.core.session.refusal import refusal_of
+from raftviz.core.sim.actions.types import Action, ExchangeMove
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.ring.dialogs import ActPrompt
@@ -83,5 +86,15 @@ class ClusterController:
         prompt = ActPrompt(
             len(controller.session.moment.servers), machine, self._context.window, controller.naming
         )
-        prompt.act_wanted.connect(controller.dispatch)
+        prompt.act_wanted.connect(self._perform_typed)
         self._context.open_dialog(prompt)
+
+    def _perform_typed(self, act: Action) -> None:
+        controller, clicks = self._context.controller, [act]
+        session = controller.session
+        counts_clicks = session.staging.permissions.counts_clicks and isinstance(act, ExchangeMove)
+        if counts_clicks and not refusal_of(session, act):
+            controller.finish_move()
+            clicks = clicks_of(session.moment, act)
+        for click in clicks:
+            controller.dispatch(click)
