@@ -59,6 +59,8 @@ def _start(kind: str, *, dark: bool, downloads: Path | None) -> webdriver.Remote
     if downloads:
         firefox.set_preference("browser.download.folderList", 2)
         firefox.set_preference("browser.download.dir", str(downloads))
+    # A page with unstored answers asks before it closes. This question would block the next test.
+    firefox.set_preference("dom.disable_beforeunload", True)
     firefox.enable_bidi = True
     return webdriver.Firefox(firefox, webdriver.FirefoxService(_program("geckodriver")))
 
