@@ -14,17 +14,22 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
-from raftviz.core.sim.units import ms
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.ui.screenshot import image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.share.gif_encoder import GifEncoder
-from tests.ui.user import ManualClock, Person, selection_buttons
+from tests.ui.user import ManualClock, Person
 
 FRAME_MS = 70
 
 TALLY_MS = 900
 """How long the animation rests when a tally changes during playback."""
+
+READING_MS = 2_800
+"""How long the animation shows the sentence of a step."""
+
+ELECTION_STEPS = 3
+"""The timeout, the votes and the win."""
 
 SIZE = (1280, 720)
 
@@ -72,6 +77,12 @@ class Recorder:
             painter.drawPolygon(ARROW)
         pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)
         self.encoder.add(pixels.reshape(image.height(), image.width()), duration_ms)
+
+    def rest(self) -> None:
+        """Let the motion of a click end, and leave time to read."""
+        for _ in range(12):
+            self.frame()
+        self.keep_picture(READING_MS)
 
     def play_until(self, condition: Callable[[], object]) -> None:
         for _ in range(300):
@@ -127,24 +138,8 @@ def commit_indexes(session: Session) -> list[int]:
     return [host.server.commit_index for host in session.moment.state.hosts.values()]
 
 
-def vote_request(window: MainWindow) -> QPoint | None:
-    """Return the place of a request for a vote that is halfway to a running server."""
-    session = window.controller.session
-    state = session.moment.state
-    for sign in window.canvas.picture.tokens:
-        flight = state.flights[sign.way.flight_id]
-        is_halfway = 2 * session.time_us > flight.sent_us + flight.arrives_us
-        if (
-            isinstance(flight.message, RequestVoteRequest)
-            and state.hosts[flight.target].is_up
-            and is_halfway
-        ):
-            return QPoint(round(sign.x), round(sign.y))
-    return None
-
-
 def first_steps(window: MainWindow) -> Recorder:
-    """Commit a booking, crash the leader, drop a request for a vote, and go back in time."""
+    """Commit a booking, crash the leader, step through the election, and go back in time."""
     recorder, session = Recorder(window), Session.of_scenario(parse_scenario(START))
     window.resize(*SIZE)
     window.controller.open(session)
@@ -158,27 +153,18 @@ def first_steps(window: MainWindow) -> Recorder:
     recorder.play_until(lambda: min(commit_indexes(session)) == index)
     committed_us = session.time_us
 
+    recorder.move_to(play)
+    recorder.click()
     recorder.move_to(window.toolbar.button("crash-leader"))
     recorder.click()
-    recorder.frame(700)
-    recorder.move_to(play)
-    recorder.play_until(lambda: vote_request(window))
-    recorder.click()
+    recorder.rest()
 
-    recorder.move_to(window.canvas, vote_request(window))
-    recorder.click()
-    recorder.frame(700)
-    recorder.move_to(selection_buttons(window)["drop"])
-    recorder.click()
-    recorder.frame(1_200)
-
-    recorder.move_to(play)
-    recorder.click()
-    dropped_us = session.time_us
-    recorder.play_until(lambda: empty_slots(window) == [0])
-    recorder.play_until(lambda: session.time_us > dropped_us + ms(50))
-    recorder.click()
-    recorder.frame(1_200)
+    recorder.move_to(window.play_bar.buttons["step"])
+    for _ in range(ELECTION_STEPS):
+        recorder.click()
+        recorder.rest()
+    assert leader_of(session.moment.state.hosts)
+    elected_us = session.time_us
 
     def on_slider(time_us: int) -> QPoint:
         return QPoint(round(slider.x_of(time_us)), slider.height() // 2)
@@ -186,7 +172,7 @@ def first_steps(window: MainWindow) -> Recorder:
     recorder.move_to(slider, on_slider(session.time_us))
     recorder.drag_to(slider.mapTo(window, on_slider(committed_us)))
     recorder.frame(2_500)
-    assert session.time_us < dropped_us
+    assert session.time_us < elected_us
     return recorder
 
 
