@@ -108,6 +108,9 @@ def grades(
         state = "graded" if problem.is_graded else "not graded"
         start = f"{problem.file}: {state}: " if problem.file else ""
         output.print_warning(start + problem.sentence)
+    for split in book.split_work:
+        advice = ". To use the best results, open “To check” in the window" if split.gains else ""
+        output.print_warning(f"student id {split.student_id}: {split.sentence}{advice}")
     if not any(row.file for row in book.rows):
         output.exit_with_error("none of the files is homework that can be graded")
     if book.has_unchecked_code and not run_code:
@@ -207,7 +210,7 @@ def _as_json(book: Gradebook) -> dict[str, object]:
         attrs.asdict(row) | {"total": row.total, "final_total": row.final_total}
         for row in book.rows
     ]
-    return attrs.asdict(book, filter=attrs.filters.exclude("roster")) | {
+    return attrs.asdict(book, filter=attrs.filters.exclude("roster", "split_work")) | {
         "rows": rows,
         "possible": book.possible,
     }

@@ -58,6 +58,10 @@ RUNS_CODE = "runs the student's code"
 
 PAGE_RULES = "Only questions give points. Your first answer counts. “Play” does a task for you."
 
+ONE_FILE_RULE = "Only one file counts, so it must contain all your answers."
+
+PAGE_FILE_RULE = f"{ONE_FILE_RULE} A browser and the raftviz window do not share answers."
+
 PAGE_VARIANTS = 6
 """How many variants of a personal test a web page contains. Handed-in files depend on this number."""
 

@@ -71,13 +71,41 @@ def remove_change(
     return _write(path, assignment_id, _others(path, assignment_id, row, item_id))
 
 
+def save_best_results(
+    path: Path, assignment_id: str, row: GradeRow, gains: Sequence[PointChange]
+) -> tuple[PointChange, ...]:
+    """Add the gains for items without the teacher's own change, and return all changes. Raises ScriptError."""
+    changes = [*read_changes(path, assignment_id)]
+    for gain in gains:
+        earlier = [change for change in changes if _is_in_cell(change, row, gain.item_id)]
+        if all(change.is_best_result for change in earlier):
+            changes = [*(change for change in changes if change not in earlier), gain]
+    return _write(path, assignment_id, changes)
+
+
+def remove_best_results(path: Path, assignment_id: str, row: GradeRow) -> tuple[PointChange, ...]:
+    """Remove a row's points from other files, and return the other changes. Raises ScriptError."""
+    kept = [
+        change
+        for change in read_changes(path, assignment_id)
+        if not (
+            change.is_best_result and any(_is_in_cell(change, row, id_) for id_ in row.item_ids)
+        )
+    ]
+    return _write(path, assignment_id, kept)
+
+
 def _others(path: Path, assignment_id: str, row: GradeRow, item_id: str) -> list[PointChange]:
+    changes = read_changes(path, assignment_id)
+    return [change for change in changes if not _is_in_cell(change, row, item_id)]
+
+
+def _is_in_cell(change: PointChange, row: GradeRow, item_id: str) -> bool:
     # The row's change has other ids if it was made before a roster was added or the item was corrected.
     keys = {(id_key(row.student_id), item_id)}
     if shown := dict(zip(row.item_ids, row.changes, strict=True)).get(item_id):
         keys.add((id_key(shown.student_id), shown.item_id))
-    changes = read_changes(path, assignment_id)
-    return [change for change in changes if (id_key(change.student_id), change.item_id) not in keys]
+    return (id_key(change.student_id), change.item_id) in keys
 
 
 def _parse(data: bytes) -> _Content:

@@ -30,6 +30,7 @@ from raftviz.teaching.homework.item_versions import AssignmentVersion, is_same_t
 from raftviz.teaching.homework.roster import Roster, id_key
 from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
+from raftviz.teaching.homework.split_work import is_superseded, split_work
 from raftviz.teaching.homework.student_record import (
     StudentRecord,
     choose_file,
@@ -130,6 +131,7 @@ class ClassResults:
                 )
             ),
             roster,
+            tuple(filter(None, (split_work(self._assignment, record) for record in students))),
         )
 
     def graded_file(self, row: GradeRow) -> GradedFile | None:
@@ -159,7 +161,8 @@ class ClassResults:
             student = by_id.get(id_key(listed.id if listed else change.student_id))
             item = self._item_of(change)
             if item and student:
-                student.changes[item.id] = change
+                if not is_superseded(student, self._assignment.items.index(item), change):
+                    student.changes[item.id] = change
             else:
                 reason = "no row has this student" if item else "the assignment lacks this item"
                 words = (

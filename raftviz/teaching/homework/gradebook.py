@@ -1,11 +1,15 @@
 """The results of grading: the points of each student, the mistakes of the class, and unusable files."""
 
+from collections.abc import Iterable
 from enum import StrEnum
 
 import attrs
 
 from raftviz.teaching.homework.roster import Roster
 from raftviz.teaching.lessons.model.evidence import Forfeit
+
+BEST_RESULT = "best result of all handed-in files"
+"""The remark that marks points from another file of the student. Stored changes depend on this exact text."""
 
 
 @attrs.frozen
@@ -112,6 +116,11 @@ class PointChange:
     def __attrs_post_init__(self) -> None:
         if not 0 <= self.points <= self.possible < float("inf"):
             raise ValueError(f"the points must be between 0 and {self.possible:g}")
+
+    @property
+    def is_best_result(self) -> bool:
+        """Whether the points come from another file of the student. Such a change never lowers a result."""
+        return self.remark == BEST_RESULT
 
     def points_of(self, possible: float) -> float:
         """Return the same share of the points that the item has now."""
@@ -231,6 +240,18 @@ class FileProblem:
 
 
 @attrs.frozen
+class SplitWork:
+    """The fact that some of a student's best results are not in the file that counts."""
+
+    student_id: str
+    sentence: str
+    gains: tuple[PointChange, ...]
+    """The changes that would give each item its best result."""
+    is_taken: bool
+    """Whether the student's row already has points from another file."""
+
+
+@attrs.frozen
 class Gradebook:
     """The grades of a class for one assignment."""
 
@@ -242,11 +263,21 @@ class Gradebook:
     """The question with the most wrong answers comes first."""
     problems: tuple[FileProblem, ...]
     roster: Roster | None = None
+    split_work: tuple[SplitWork, ...] = ()
 
     @property
     def possible(self) -> float:
         """The sum of the points that the assignment offers."""
         return round(sum(column.possible for column in self.columns), 2)
+
+    def problems_apart_from(self, splits: Iterable[SplitWork]) -> list[FileProblem]:
+        """Return the problems, except those that only say that these students have several files."""
+        ids = {split.student_id for split in splits}
+        return [
+            problem
+            for problem in self.problems
+            if problem.cause is not ProblemCause.DUPLICATE or problem.student_id not in ids
+        ]
 
     @property
     def has_unchecked_code(self) -> bool:

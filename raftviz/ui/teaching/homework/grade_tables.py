@@ -1,15 +1,18 @@
 """The tables of the grades: the students' points, the wrong answers of the class, and what to check."""
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import (
     QHeaderView,
+    QPushButton,
     QStyledItemDelegate,
     QStyleOptionViewItem,
     QTableWidget,
     QTableWidgetItem,
+    QWidget,
 )
 
 from raftviz.system.text_rules import alphabetical
@@ -20,10 +23,13 @@ from raftviz.teaching.homework.gradebook import (
     GradeRow,
     ProblemCause,
     QuestionSummary,
+    SplitWork,
 )
 from raftviz.teaching.homework.submission_files import distinct_names
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.text_wrap import line_parts, shortened_to_fit, wrapped_lines
+from raftviz.ui.base.widgets.buttons import option_button
+from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
 FIRST_ITEM = 3
@@ -184,8 +190,13 @@ class MistakeTable(_Table):
 class FactTable(_Table):
     """Lists what the teacher should know about students, files and items."""
 
+    best_results_toggled = Signal(object)
+    """Emitted with a ``SplitWork`` to use its gains. If it has none, the teacher takes the points back."""
+
     def __init__(self) -> None:
         super().__init__("To check", stretched=(1,))
+        self.buttons: dict[str, QPushButton] = {}
+        """The buttons for the best results, by the ids of their students."""
         self.setShowGrid(False)
         self.setAlternatingRowColors(True)
         self.horizontalHeader().hide()
@@ -198,8 +209,12 @@ class FactTable(_Table):
             [*(row.file for row in book.rows), *(problem.file for problem in book.problems)]
         )
         counting = {row.student_id: row.file for row in book.rows}
+        for split in book.split_work:
+            cells = _fact_cells(names[split.student_id], as_sentence(split.sentence))
+            rows.append((split.student_id, cells))
         for problem in sorted(
-            book.problems, key=lambda problem: problem.cause is ProblemCause.MISSING
+            book.problems_apart_from(book.split_work),
+            key=lambda problem: problem.cause is ProblemCause.MISSING,
         ):
             subject = names.get(problem.student_id) or files[problem.file]
             subject = subject or problem.cause.capitalize()
@@ -207,9 +222,29 @@ class FactTable(_Table):
             is_other_file = problem.file not in ("", counting.get(problem.student_id, problem.file))
             if is_other_file and problem.cause is not ProblemCause.DUPLICATE:
                 sentence = f"{files[problem.file]}\n{sentence}"
-            cells = "\n".join(wrapped_lines(subject, _SUBJECT_LETTERS, width_in_letters)), sentence
-            rows.append((problem.student_id, [_Item(text, tip=problem.file) for text in cells]))
-        self._fill(("Student or file", "Fact"), rows)
+            rows.append((problem.student_id, _fact_cells(subject, sentence, problem.file)))
+        self._fill(("Student or file", "Fact", *(["Action"] if book.split_work else [])), rows)
+        self.buttons = {}
+        for at, split in enumerate(book.split_work):
+            if split.gains or split.is_taken:
+                self._add_button(at, split, names[split.student_id])
+
+    def _add_button(self, row: int, split: SplitWork, name: str) -> None:
+        text = "Use best results" if split.gains else "Undo change"
+        button = option_button(text, partial(self.best_results_toggled.emit, split))
+        button.setAccessibleDescription(name)
+        cell, item = QWidget(), _Item("")
+        row_layout(cell, button, margins=0)
+        self.setCellWidget(row, 2, cell)
+        item.setSizeHint(button.sizeHint() + QSize(2 * _PADDING_PX, 2 * _PADDING_PX))
+        self.setItem(row, 2, item)
+        QWidget.setTabOrder([self, *self.buttons.values()][-1], button)
+        self.buttons[split.student_id] = button
+
+
+def _fact_cells(subject: str, sentence: str, tip: str = "") -> list[_Item]:
+    lines = wrapped_lines(subject, _SUBJECT_LETTERS, width_in_letters)
+    return [_Item(text, tip=tip) for text in ("\n".join(lines), sentence)]
 
 
 def _narrow_columns(table: QTableWidget) -> None:

@@ -9,9 +9,10 @@ from PySide6.QtWidgets import QMenu, QPushButton, QStackedLayout, QTabWidget, QW
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.teaching.homework.grade_table import as_csv, empty_total_reason, import_hint, left_out
-from raftviz.teaching.homework.gradebook import FileChoice, Gradebook
+from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, SplitWork
 from raftviz.teaching.homework.roster import TableForm
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -21,7 +22,7 @@ from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.homework.file_choosers import FileDrops, ask_for_files
 from raftviz.ui.teaching.homework.grade_tables import (
     FIRST_ITEM,
@@ -57,6 +58,7 @@ class GradesDialog(Dialog):
             self.tabs.addTab(table, "")
         self.grades.student_chosen.connect(lambda id_, at: self.show_student(id_, at - FIRST_ITEM))
         self.facts.student_chosen.connect(lambda id_, _: self.show_student(id_))
+        self.facts.best_results_toggled.connect(self._toggle_best_results)
         self.work = WorkPage(context)
         self.work.changed.connect(self.refresh)
         self.work.left.connect(self.show_tables)
@@ -163,6 +165,22 @@ class GradesDialog(Dialog):
         self.job.remember()
         self.refresh()
 
+    def _toggle_best_results(self, split: SplitWork) -> None:
+        row = next(row for row in self.book.rows if row.student_id == split.student_id)
+        totals = {other.student_id: other.final_total for other in self.book.rows}
+        try:
+            if split.gains:
+                self.job.use_best_results(row, split.gains)
+            else:
+                self.job.undo_best_results(row)
+        except ScriptError as error:
+            cause, close = as_sentence(str(error)), ("close", "Close", nothing)
+            ConfirmDialog("The points were not changed.", cause, [close], self).open()
+            return
+        self.refresh()
+        self.message.setText(_changed_totals(self.book, totals))
+        self.facts.buttons.get(row.student_id, self.facts).setFocus()
+
     # Show one student
 
     def show_student(self, student_id: str, item: int = 0) -> None:
@@ -257,7 +275,8 @@ def _changed_totals(book: Gradebook, earlier: dict[str, float | None]) -> str:
 
 def _warnings(book: Gradebook) -> list[str]:
     sentences = []
-    if skipped := sum(not problem.is_graded for problem in book.problems):
+    settled = (split for split in book.split_work if split.is_taken and not split.gains)
+    if skipped := sum(not problem.is_graded for problem in book.problems_apart_from(settled)):
         sentences.append(f"Not graded: {counted(skipped, 'file')}. See “To check”.")
     if waiting := sum(bool(row.file) and row.final_total is None for row in book.rows):
         cause = "code was not checked" if book.has_unchecked_code else "an item has no points"

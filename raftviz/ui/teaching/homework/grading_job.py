@@ -16,7 +16,9 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import (
     changes_path,
     read_changes,
+    remove_best_results,
     remove_change,
+    save_best_results,
     save_change,
 )
 from raftviz.teaching.homework.class_results import ClassResults
@@ -133,6 +135,14 @@ class GradingJob:
         else:
             change = PointChange(row.student_id, item.id, points, item.points, remark, row.name)
             self._changes = save_change(file, self.assignment.id, row, change)
+
+    def use_best_results(self, row: GradeRow, gains: Sequence[PointChange]) -> None:
+        """Save the points from a student's other files. Raises ScriptError."""
+        self._changes = save_best_results(changes_path(self.path), self.assignment.id, row, gains)
+
+    def undo_best_results(self, row: GradeRow) -> None:
+        """Remove the points from a student's other files. Raises ScriptError."""
+        self._changes = remove_best_results(changes_path(self.path), self.assignment.id, row)
 
 
 @attrs.frozen

@@ -21,7 +21,8 @@ class PointsDialog(ScrollingDialog):
         item, points, change = job.assignment.items[at], row.points[at], row.changes[at]
         self.points = QLineEdit("" if points is None else f"{points:g}", maxLength=8)
         self.points.setFixedWidth(self.fontMetrics().horizontalAdvance("0" * 10))
-        self.remark = QLineEdit(change.remark if change else "", maxLength=1000)
+        remark = change.remark if change and not change.is_best_result else ""
+        self.remark = QLineEdit(remark, maxLength=1000)
         self.remark.setPlaceholderText("Your reason. In Moodle, the student can read it.")
         self.fault = text_label(tone="broken")
         self.fault.hide()

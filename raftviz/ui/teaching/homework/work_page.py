@@ -225,9 +225,8 @@ class WorkPage(QWidget):
         self._name.setText(f"{row.name} ({row.student_id})")
         self._name.setToolTip(row.file)
         self._total.setText(f"{total} of {book.possible:g}")
-        facts = (
-            problem.sentence for problem in book.problems if problem.student_id == row.student_id
-        )
+        facts = [fact.sentence for fact in book.problems if fact.student_id == row.student_id]
+        facts += (split.sentence for split in book.split_work if split.student_id == row.student_id)
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))
         for at, card in enumerate(self.cards):

@@ -120,6 +120,39 @@ def test_enter_opens_a_student_and_esc_leads_back(wrong: GradesDialog) -> None:
     assert wrong.grades.isVisible()
 
 
+@pytest.fixture
+def split(person: Person, tmp_path: Path) -> GradesDialog:
+    """The grades of one student who has handed in one file for each of two items."""
+    text = QUESTION + PLAN.removeprefix(HEAD)
+    (tmp_path / "week.plan.md").write_text(text, encoding="utf-8")
+    (tmp_path / "class").mkdir()
+    for at, evidence in enumerate((work(1, QUESTION), work())):
+        own = {assignment(text).items[at].id: evidence}
+        hand_in(tmp_path / "class", attrs.evolve(submission(text=text), evidence=own), f"{at}-")
+    person.drop(tmp_path / "week.plan.md", tmp_path / "class")
+    return start(person)
+
+
+def test_split_work_is_listed_once_and_changes_no_total(split: GradesDialog) -> None:
+    assert (split.facts.rowCount(), totals(split)) == (1, ["6"])
+
+
+def test_best_results_stay_until_they_are_undone(person: Person, split: GradesDialog) -> None:
+    split.facts.buttons["1"].click()
+    again = open_again(person)
+    assert totals(again) == ["8"]
+    QTest.keyClick(again.facts.buttons["1"], Qt.Key.Key_Return)
+    assert totals(again) == ["6"]
+
+
+def test_an_edited_best_result_is_the_teachers_own(person: Person, split: GradesDialog) -> None:
+    split.facts.buttons["1"].click()
+    open_first_student(split)
+    split.work.cards[0].changing.click()
+    shown(person, PointsDialog).saving.click()
+    assert not split.book.rows[0].changes[0].is_best_result
+
+
 def test_changed_points_stay_until_they_are_undone(person: Person, wrong: GradesDialog) -> None:
     open_first_student(wrong)
     change_points(person, "1,5")

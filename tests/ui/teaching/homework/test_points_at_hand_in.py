@@ -4,12 +4,15 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.homework.assignment import ONE_FILE_RULE
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
+from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.user import Person, open_window
@@ -40,6 +43,13 @@ def graded(person: Person, folder: Path) -> float:
     submission = read_submission(save_in(person, folder).read_bytes())
     person.answer("close")
     return score(person.window.homework.assignment, submission).total
+
+
+@pytest.mark.long
+def test_the_dialog_says_that_one_file_counts(person: Person) -> None:
+    dialog = shown(person, IdentityDialog)
+    assert any(ONE_FILE_RULE in label.text() for label in dialog.findChildren(QLabel))
+    dialog.reject()
 
 
 @pytest.mark.long

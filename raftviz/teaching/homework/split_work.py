@@ -1,0 +1,96 @@
+"""Find the points that a student loses because the work is split over several files, and only one counts."""
+
+from raftviz.system.text_rules import without_control_characters
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.gradebook import (
+    BEST_RESULT,
+    Effort,
+    ItemScore,
+    PointChange,
+    SplitWork,
+)
+from raftviz.teaching.homework.graded_file import GradedFile
+from raftviz.teaching.homework.roster_matching import upload_of
+from raftviz.teaching.homework.student_record import StudentRecord
+from raftviz.teaching.homework.submission_files import distinct_names
+
+
+def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | None:
+    """Return what the student's other files can add or have added, or None if this is nothing.
+
+    Files that answer the same questions are second tries. The teacher's choice of a file decides between them.
+    """
+    is_split = len({_coverage(file) for file in student.files}) > 1
+    gains, missing, taken = [], [], []
+    for at, item in enumerate(assignment.items):
+        change = student.changes.get(item.id)
+        if change and not change.is_best_result:
+            continue
+        given = change.points_of(item.points) if change else 0
+        if is_split and (file := _better_file(student, at, given)):
+            best, result = file.score.items[at], "unchecked code"
+            if best.is_checked:
+                result = f"{best.points:g} of {item.points:g}"
+                gain = student.id, item.id, best.points, item.points, BEST_RESULT, student.name
+                gains.append(PointChange(*gain))
+            missing.append(f"“{item.title}” has {result} in {_file_text(student, file)}")
+        elif change:
+            taken.append(f"“{item.title}” has {given:g} of {item.points:g} from another file")
+    if not (missing or taken):
+        return None
+    start = "you gave each item its best result"
+    if missing:
+        counting = _file_text(student, student.files[0])
+        start = f"the student's {len(student.files)} files cover different work, but only {counting} counts"
+    sentence = without_control_characters(". ".join((start, *missing, *taken)))
+    return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken))
+
+
+def is_superseded(student: StudentRecord, at: int, change: PointChange) -> bool:
+    """Return whether a best result must yield to the teacher's own change, or to the file that counts now."""
+    if not (change.is_best_result and student.files):
+        return False
+    own = student.files[0].score.items[at]
+    if (earlier := student.changes.get(own.item_id)) and not earlier.is_best_result:
+        return True
+    return not _improves(own, change.points_of(own.possible))
+
+
+def _coverage(file: GradedFile) -> frozenset[tuple[str, tuple[str, ...], int]]:
+    """Return each begun item, with its answered questions and the number of its finished tasks."""
+    return frozenset(
+        (
+            item.item_id,
+            tuple(result.key for result in item.answers if result.answer),
+            item.correct_parts - sum(result.is_correct for result in item.answers),
+        )
+        for item in file.score.items
+        if item.effort is not Effort.NONE
+    )
+
+
+def _better_file(student: StudentRecord, at: int, given: float) -> GradedFile | None:
+    """Return the best file for an item, if it beats the file that counts and the ``given`` points."""
+    own = student.files[0].score.items[at]
+
+    def rank(file: GradedFile) -> tuple[float, bool]:
+        item = file.score.items[at]
+        can_pass = item.is_unchecked_code and not own.is_unchecked_code
+        return item.possible if can_pass else item.points, item.is_checked
+
+    best = max(student.files[1:], key=rank)
+    points, _ = rank(best)
+    return best if points > given and _improves(own, points) else None
+
+
+def _improves(own: ItemScore, points: float) -> bool:
+    # Work that was not checked can still turn out to deserve all points.
+    if not own.is_checked and own.effort is not Effort.NONE:
+        return points == own.possible
+    return points > own.points
+
+
+def _file_text(student: StudentRecord, file: GradedFile) -> str:
+    name = distinct_names(other.file for other in student.files)[file.file]
+    author = "" if file.name == student.name else f" of {file.name}"
+    return name + author + (" (late)" if upload_of(file.file).is_late else "")

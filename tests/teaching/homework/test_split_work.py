@@ -1,0 +1,91 @@
+"""A student's work is split over several files, and the teacher can give each item its best result."""
+
+import attrs
+import pytest
+
+from raftviz.teaching.homework.changed_points import (
+    remove_best_results,
+    save_best_results,
+    save_change,
+)
+from raftviz.teaching.homework.class_results import ClassResults
+from raftviz.teaching.homework.gradebook import (
+    AnswerResult,
+    Effort,
+    FileChoice,
+    ItemScore,
+    PointChange,
+    Score,
+)
+from raftviz.teaching.homework.graded_file import GradedFile
+from tests.teaching.homework.graded_class import HEAD, assignment
+
+TEXT = f"{HEAD}- 1 point: [A](lesson:a-leader-falls)\n- 1 point: [B](lesson:split-votes)\n"
+IDS = [item.id for item in assignment(TEXT).items]
+BROWSER, WINDOW = ("+++-", ""), ("", "++++")
+OWN = PointChange("1", IDS[0], 0.25, 1)
+
+
+def item_score(item_id, marks):
+    """“+” is a correct answer, “-” a wrong one, and “?” work that was not checked."""
+    answers = tuple(AnswerResult(f"{at}", "", mark, mark == "+") for at, mark in enumerate(marks))
+    effort = Effort.OWN if marks else Effort.NONE
+    return ItemScore(item_id, 1, 4, marks.count("+"), answers, marks != "?", effort=effort)
+
+
+def book_of(*files, **options):
+    results = ClassResults(assignment(TEXT))
+    for time_s, marks in enumerate(files, 1):
+        score = Score(tuple(map(item_score, IDS, marks)))
+        results.add(GradedFile(f"file{time_s}", "1", "Ada", score, {}, (), handed_in_s=time_s))
+    return results.gradebook(**options)
+
+
+def gains_of(*files, **options):
+    return [gain for split in book_of(*files, **options).split_work for gain in split.gains]
+
+
+@pytest.mark.parametrize("choice", FileChoice)
+@pytest.mark.parametrize("others", [[WINDOW], [("+", "++++")], [("++", "+"), WINDOW]])
+def test_the_gains_give_each_item_its_best_result(choice, others):
+    gains = gains_of(BROWSER, *others, choice=choice)
+    assert book_of(BROWSER, *others, choice=choice, changes=gains).rows[0].points == (0.75, 1)
+
+
+def test_a_file_that_continues_an_earlier_one_is_no_split():
+    assert not book_of(BROWSER, ("+++-", "++")).split_work
+
+
+def test_a_second_try_of_the_same_questions_is_no_split():
+    assert not book_of(BROWSER, ("++++", ""), choice=FileChoice.FIRST).split_work
+
+
+def test_a_best_result_does_not_lower_the_points_of_a_later_file():
+    book = book_of(BROWSER, WINDOW, ("++++", "++++"), changes=gains_of(BROWSER, WINDOW))
+    assert book.rows[0].points == (1, 1)
+
+
+def test_work_that_was_not_checked_is_not_replaced_by_a_part_of_the_points():
+    assert not gains_of(BROWSER, ("?", "++++"))
+
+
+def test_unchecked_code_in_another_file_is_listed_without_points():
+    [split] = book_of(WINDOW, ("?", "")).split_work
+    assert not split.gains
+
+
+def test_an_item_with_the_teachers_own_change_has_no_gain():
+    assert not gains_of(BROWSER, WINDOW, changes=[OWN])
+
+
+def test_a_gain_does_not_replace_a_change_from_another_window(tmp_path):
+    [row], path = book_of(BROWSER, WINDOW).rows, tmp_path / "changes"
+    save_change(path, "week", row, OWN)
+    assert save_best_results(path, "week", row, gains_of(BROWSER, WINDOW)) == (OWN,)
+
+
+def test_undoing_keeps_the_teachers_own_changes(tmp_path):
+    [row], path = book_of(BROWSER, WINDOW).rows, tmp_path / "changes"
+    before = save_change(path, "week", row, attrs.evolve(OWN, item_id=IDS[1]))
+    save_best_results(path, "week", row, gains_of(BROWSER, WINDOW))
+    assert remove_best_results(path, "week", row) == before
