@@ -118,6 +118,7 @@
       summary(student),
       ...data.items.map((item) => itemButton(item, student)),
       element("p.muted.rules", data.rules),
+      element("p.file-rule", data.fileRule),
       status,
       element(
         "div.buttons",

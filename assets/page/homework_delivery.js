@@ -46,8 +46,16 @@ const Delivery = (() => {
     return Object.assign(ways, { id: "other-ways", open: isFramed });
   }
 
+  /** Add the local time to a file's name. A browser would rename a second file with the same name, and not tell the page. */
+  function withTime(name) {
+    const now = new Date();
+    const time = new Date(now - now.getTimezoneOffset() * 60000).toISOString().slice(0, 19);
+    return name.replace(/(?=\.[^.]*$)/, `-${time.replaceAll(":", "").replace("T", "-")}`);
+  }
+
   /** Try to download a file, and write what the student must do next into the element `status`. */
-  function offer(file, status) {
+  function offer({ name, text }, status) {
+    const file = { name: withTime(name), text };
     const href = URL.createObjectURL(new Blob([file.text], { type: "application/octet-stream" }));
     Object.assign(element("a"), { href, download: file.name }).click();
     const doubt = isFramed ? "The page around this homework may block downloads. " : "";

@@ -80,6 +80,12 @@ class StepView {
     if (hadFocus) needed.focus({ preventScroll: true });
   }
 
+  /** Offer to play. A student who tries to do a task taps its words or the picture, so these play it, too. */
+  offerPlay(play) {
+    this.offer("Play", play);
+    for (const node of $("main").querySelectorAll("div.work, .picture")) playOnClick(node, play);
+  }
+
   /** Return the reached texts that have words. */
   get texts() {
     const texts = this.parts.flatMap((part, at) => {
@@ -156,7 +162,7 @@ class StepView {
     this.tell(unfolded, [this.openWork()]);
     this.say(this.parts[at].rest ?? {});
     if (this.isFinished) this.offer(this.links.nextText, this.links.next);
-    else this.offer("Play", () => this.play(at, true));
+    else this.offerPlay(() => this.play(at, true));
   }
 
   /** Let the student mark an answer, and then confirm it. The picture takes the marks if it shows all choices. */
@@ -234,7 +240,9 @@ class StepView {
       this.resume = () => this.stage.showPlayback(playback, index);
       if (rests && index === part.playback.length) return this.arrive(at);
       this.follow(at, index, plays);
-      this.offer(plays ? "Pause" : "Play", () => this.stage.showPlayback(playback, index, !plays));
+      const toggle = () => this.stage.showPlayback(playback, index, !plays);
+      if (plays) this.offer("Pause", toggle);
+      else this.offerPlay(toggle);
     };
     this.stage.showPlayback(playback, isWatched ? first : part.playback.length, isWatched && !stillness.matches);
     if (isWatched) this.stage.node.scrollIntoView({ block: "nearest" });

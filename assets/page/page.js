@@ -681,7 +681,7 @@
   /** Return what the reader must do next: answer, play, or continue to the moment of the next text. */
   function openWork(next) {
     if (next.question && isDueQuestion(next)) return questionCard(next);
-    if (next.work) return element("div", element("div.work", prose(next.work)), element("p.muted", "Play the run. Then the text continues."));
+    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Play the run. Then the text continues."));
     return opened ? "" : element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
   }
 

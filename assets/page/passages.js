@@ -30,6 +30,13 @@ function fitEarlier() {
 // The picture takes its room first. The frame is painted only after this callback.
 addEventListener("resize", () => requestAnimationFrame(fitEarlier));
 
+/** Let a click on an element do what the button "Play" does. Words of the glossary keep their own click. */
+function playOnClick(node, play) {
+  node.classList.add("playable");
+  node.onclick = (event) => event.target.closest(".word, .meaning") || onFirstTap(play)(event);
+  return node;
+}
+
 /** Return the line that repeats an answer, as answer_line in decision_text.py does. Before the verdict, `isRight` is undefined. */
 function answerLine(words, isRight) {
   const line = `You answered \u201c${words}\u201d.`;

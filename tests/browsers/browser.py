@@ -26,6 +26,11 @@ _CHROMIUM_OPTIONS = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
 )
 
+_HAS_STARTED = """
+const rules = [...document.adoptedStyleSheets].flatMap(sheet => [...sheet.cssRules]);
+return rules.some(rule => rule.selectorText === '.muted')
+"""
+
 
 def _program(*names: str) -> str:
     """Return the path of a program. Without a path, Selenium would try to download the program."""
@@ -84,7 +89,7 @@ class Browser:
         """Open a page from a file or an address. If ``paused`` is True, go to its start."""
         self.driver.get(path if isinstance(path, str) else path.as_uri())
         # A page that a browser has saved already contains a time, but not the styles.
-        self.wait_until(lambda: self.run("return document.adoptedStyleSheets.length"))
+        self.wait_until(lambda: self.run(_HAS_STARTED))
         if paused:
             self.press(webdriver.Keys.HOME)
 

@@ -8,8 +8,11 @@ import pytest
 from selenium.webdriver import Keys
 
 from raftviz.files.startup_document import open_session
+from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.browser import BROWSERS, Browser
 from tests.browsers.page_server import served
+from tests.teaching.lessons.sample_lessons import lesson
+from tests.ui.teaching.share.homework_pages import TWO_TASKS
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("qapp")]
@@ -109,6 +112,29 @@ def test_a_page_says_that_its_file_was_changed(browser, page, tmp_path, edit):
 def test_a_page_that_plays_does_not_ask_for_a_download(browser, page):
     browser.open(page)
     assert not browser.find("#fallback").is_displayed()
+
+
+def open_after(browser: Browser, page: Path, folder: Path, script: str) -> None:
+    copy = folder / "copy.html"
+    copy.write_text(page.read_text().replace("<head>", f"<head><script>{script}</script>", 1))
+    browser.driver.get(copy.as_uri())
+
+
+def test_a_page_that_is_loading_does_not_ask_for_javascript(browser, page, tmp_path):
+    open_after(browser, page, tmp_path, "Response.prototype.json = () => new Promise(() => {})")
+    assert not browser.find("#fallback").is_displayed()
+
+
+@pytest.mark.parametrize("feature", ["DecompressionStream", "CSSStyleSheet"])
+def test_an_old_browser_says_what_the_page_needs(browser, page, tmp_path, feature):
+    open_after(browser, page, tmp_path, f"delete window.{feature}")
+    browser.wait_until(browser.find("#fallback").is_displayed)
+
+
+def test_a_click_on_a_task_plays_it(browser, tmp_path):
+    browser.open(write_page(tmp_path / "task.html", shared_step(lesson(TWO_TASKS), 0)))
+    browser.click(".work.playable")
+    browser.wait_until(lambda: "S2 is down" in browser.text(".story"))
 
 
 def test_a_page_shows_its_diagram_if_it_starts_without_a_size(browser, page, tmp_path):

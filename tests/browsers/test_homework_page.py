@@ -9,7 +9,7 @@ from selenium.webdriver import Keys
 
 from raftviz.files.page_file import packed
 from raftviz.teaching.classes.class_plan import read_plan_bytes
-from raftviz.teaching.homework.assignment import Assignment, read_assignment
+from raftviz.teaching.homework.assignment import PAGE_FILE_RULE, Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
@@ -184,6 +184,25 @@ def test_a_question_that_follows_a_task_gets_the_focus(tablet):
     tablet.find("#go").send_keys(Keys.ENTER)
     tablet.wait_until(lambda: tablet.texts(".question"))
     assert tablet.texts(".question:focus-within")
+
+
+@pytest.mark.parametrize("place", [".work", ".picture"])
+def test_a_tap_on_a_task_or_its_picture_plays_the_task(tablet, place):
+    tablet.tap(".item", "Crash")
+    tablet.tap(place)
+    assert tablet.text("#go") != "Play"
+
+
+def test_the_page_says_that_one_file_counts(tablet):
+    assert PAGE_FILE_RULE in tablet.text("main")
+
+
+def test_a_later_file_has_another_name_so_that_the_browser_keeps_it(tablet):
+    tablet.hand_in()
+    first = tablet.text(".status b")
+    tablet.run("Date = class extends Date { constructor(ms = Date.now() + 1000) { super(ms) } }")
+    tablet.hand_in()
+    assert tablet.text(".status b") != first
 
 
 def test_a_question_on_the_picture_lists_only_none_and_takes_the_keyboard(tablet):

@@ -15,10 +15,16 @@ from raftviz.core.sim.needs import Need
 from raftviz.files import page_file
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.assignment import (
+    PAGE_FILE_RULE,
+    PAGE_RULES,
+    Assignment,
+    AssignmentItem,
+    ItemKind,
+)
 from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
-from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, Task
+from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, SliderTask, Task
 from raftviz.teaching.lessons.model.highlights import highlighted_objects
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
@@ -105,6 +111,7 @@ class HomeworkPageExport:
             "title": assignment.title,
             "items": items,
             "rules": PAGE_RULES,
+            "fileRule": PAGE_FILE_RULE,
             "handIn": hand_in_data(assignment, prepared),
             "glossary": [(entry.word, plain_meaning(entry)) for entry in glossary],
             **self._pictures.data,
@@ -203,4 +210,7 @@ def _words(run: LessonRun, part: StepPart, before: StepPart | None) -> dict[str,
 
 def _text(block: Block) -> str:
     """Return a text in Markdown, without instructions that need the window."""
-    return f"> *Task:* {work_sentence(block)}" if isinstance(block, Task) else block_text(block)
+    if not isinstance(block, Task):
+        return block_text(block)
+    label = "Task" if isinstance(block, SliderTask) else "Task, which this page plays for you"
+    return f"> *{label}:* {work_sentence(block)}"

@@ -58,7 +58,7 @@ def page_html(name: str, title: str, *libraries: str, **contents: object) -> byt
     The result is ASCII, so that it stays the same if a web server names another encoding.
     """
     script = "".join(_asset(f"{part}.js") for part in ("common", *libraries, name))
-    check = Template(_asset("change_check.js")).substitute(length=len(script))
+    check = Template(_asset("start_check.js")).substitute(length=len(script))
     template = _asset("common.html").replace("$body\n", _asset(f"{name}.html"))
     text = Template(template).substitute(
         {key: page_file.packed(content) for key, content in contents.items()},
