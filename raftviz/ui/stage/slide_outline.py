@@ -18,6 +18,12 @@ _SHARES, _FEW_SERVERS_SHARES, _RING_FIRST_SHARES = (0.6, 0.7), (0.66, 0.76), (0.
 
 _LEAST_SHARE = 0.36
 
+_TINY_TEXT, _SKETCH = 1 / 33, 1 / 3
+"""To keep the cards' text above the first size, the ring shrinks to the second. Both are parts of the height."""
+
+_NEARLY = 0.85
+"""If the cards would get less than this part of their width, they fold anyway. So the ring keeps its size."""
+
 _WIDE_STAGE = 2
 """From this ratio of width to height, the ring has enough room beside the widest cards."""
 
@@ -45,6 +51,10 @@ class SlideOutline:
         per_size = needs.width_in(most * width, height, rows) / width
         wanted = min(per_size * needs.size_in(height, rows), usual)
         legible = min(per_size * needs.legible_size(height, rows), most)
+        needed = per_size * min(needs.size_in(height, rows), _TINY_TEXT * height)
+        beside_sketch = 1 - _SKETCH * height / width
+        if not self.ring.groups and beside_sketch >= _NEARLY * needed:
+            legible = max(legible, min(needed, beside_sketch))
         return max(wanted, legible, 1 - _WIDEST_RING * height / width, _LEAST_SHARE)
 
 

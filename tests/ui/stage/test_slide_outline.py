@@ -246,3 +246,16 @@ def test_a_disputed_seat_keeps_its_place_among_the_seats(stage: Stage):
     state = attrs.evolve(stage._state, harm=Harm(key="seat 1"))
     view = machine_view(state, state.cluster.hosts[1])
     assert [(chip.text, chip.is_named) for chip in view.values] == [("Ann", True), ("Bob", False)]
+
+
+def test_one_seat_needs_less_room_than_two(stage: Stage):
+    widths = []
+    for more in ("crash S3", 'request "book Bob" to S1 from C2; copy S1 -> S2'):
+        show_last(stage, slide_of(BOOKED, more, moment="show: values"))
+        widths.append(stage.logs.grid.room.needs.machine)
+    assert 0 < widths[0] < widths[1]
+
+
+def test_the_ring_gives_way_to_cards_with_tiny_text(stage: Stage):
+    show_last(stage, of_second_class("An election in joint consensus"))
+    assert stage.logs.grid.shape.small >= stage.logs.grid.room.least

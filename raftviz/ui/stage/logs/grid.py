@@ -54,6 +54,8 @@ class CardNeeds(NamedTuple):
     has_key: bool
     note: float = 0
     """The width of the notes if they stand beside the tiles, in two lines."""
+    machine: float = 0
+    """The least width of a state machine that is the topic."""
 
     def arranged(self, width: float, height: float, rows: int) -> "CardNeeds":
         """Return the needs in this room. The notes move beside the tiles if this makes the text larger."""

@@ -185,6 +185,16 @@ def content_width(table: LogsTable, *, has_machine: bool) -> float:
     return _logs_width(table, table.last_index) + _machine_width(table) * has_machine
 
 
+def least_machine_width(table: LogsTable) -> float:
+    """Return the width to which a state machine can shrink without folding a value."""
+    values = table.fullest_machine.values if table.fullest_machine else ()
+    fits = all(
+        value.seat and text_width(value.text, _LARGEST_PX) <= _COMMAND * _LARGEST_PX
+        for value in values
+    )
+    return min(_machine_width(table), _ONE_SEAT if fits and len(values) < 2 else _MACHINE)
+
+
 def still_rooms(table: LogsTable, room: LogsRoom, needs: CardNeeds) -> Iterator[LogsRoom]:
     """Yield rooms that just hold a picture which is scaled afterwards: with usual cards, and with low ones."""
     size, shapes = room.least, [(needs, SLIDE_CARDS[needs.lines] - 0.3 * (not needs.lines))]
@@ -266,6 +276,17 @@ def _values_width(machine: MachineView | None) -> float:
     return width + _BEFORE_VALUES if values[2:] else 0
 
 
+def _topic_width(table: LogsTable, room: LogsRoom, size: int, free: float, last: int) -> int:
+    """Return how much of the ``free`` width a state machine takes that is the topic."""
+    column, machine = round(_COMMAND * size), round(_machine_width(table) * size)
+    if room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
+        machine = round(_TWO_SEATS * size)
+    if room.needs and room.needs.machine:
+        beside_logs = free - _logs_width(table, last) * size
+        return min(machine, round(max(beside_logs, room.needs.machine * size)))
+    return machine
+
+
 def _end_widths(
     table: LogsTable, room: LogsRoom, size: int, free: float, last: int, *, has_note: bool
 ) -> tuple[int, int]:
@@ -286,8 +307,8 @@ def _end_widths(
         if has_note or free - machine < needed:
             machine = 0
         machine = _shrunk(machine, table, free, size, last) if room.is_open_ended else machine
-    elif room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
-        machine = round(_TWO_SEATS * size)
+    else:
+        machine = _topic_width(table, room, size, free, last)
     # Torn tickets need their columns, and the folds before them, more than the seats need room.
     torn = {
         it.entry.index for it in table.harm.receipts if it.entry and it.passenger and it.is_broken

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.stage.logs.grid import CardNeeds, LogGrid, LogsRoom
-from raftviz.ui.stage.logs.layout import FEW_SERVERS, content_width, grid_for
+from raftviz.ui.stage.logs.layout import FEW_SERVERS, content_width, grid_for, least_machine_width
 from raftviz.ui.stage.logs.pieces import BAND_LABEL
 from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.cards.heads import RowHead
@@ -33,6 +33,7 @@ class CardsOutline:
             len(table.rows) <= len(self.whole.rows)
             and table.used_index <= self.whole.last_index
             and _heading_lines(table) <= self.needs.headings
+            and not 0 < self.needs.machine < least_machine_width(table)
         )
 
     def grid(
@@ -77,14 +78,16 @@ def cards_outline(tables: Sequence[LogsTable], least: CardNeeds | None = None) -
     # Beside the tiles, a note has two lines, but no word can be broken.
     beside = max([line / 2 + 2, *[_width(word) + 1 for word in " ".join(lines).split()]])
     is_useful = len(whole.rows) <= FEW_SERVERS or any(table.is_machine_topic for table in tables)
+    machine = max(map(least_machine_width, tables)) if whole.is_machine_topic else 0
     needs = CardNeeds(
         head,
-        max(head + content_width(whole, has_machine=whole.is_machine_topic), line) + 1,
+        max(head + content_width(whole, has_machine=False) + machine, line) + 1,
         max(head + content_width(whole, has_machine=whole.is_machine_topic or is_useful), line) + 1,
         max(map(_lines_below, rows)),
         max(2 if has_band else 1, *map(_heading_lines, tables)),
         has_key=any(any(key_symbols(table, of_cards=True)) for table in tables),
         note=0 if any(row.pointers or row.incoming for row in rows) else beside,
+        machine=machine,
     )
     if least:
         needs = CardNeeds._make(map(max, needs, least))

@@ -9,7 +9,14 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QSlider, QWidge
 from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from tests.ui.teaching.classes.class_votes import DECISION, ask, decide
-from tests.ui.teaching.classes.class_window import next_stop, one_screen, person, projected, type_at
+from tests.ui.teaching.classes.class_window import (
+    next_stop,
+    one_screen,
+    person,
+    projected,
+    resize,
+    type_at,
+)
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("one_screen")]
@@ -99,3 +106,15 @@ def test_a_slider_keeps_its_place_below_texts_of_any_length(person: Person, tmp_
     (before,) = map(box, shown(person, QSlider))
     next_stop(person)
     assert [*map(box, shown(person, QSlider))] == [before]
+
+
+def test_a_tall_question_does_not_shrink_the_stops_before_it(person: Person, tmp_path: Path):
+    answers = "".join(
+        f"  - [ ] The server that has stored {n} entries of the current term\n" for n in range(5)
+    )
+    slide = LATE_QUESTION.replace("  - [ ] S2\n", answers).replace("A long text. " * 11, "")
+    ask(person, tmp_path, slide, presents=True)
+    resize(person, 1280, 720)
+    first = shown(person, QLabel)[0].font().pointSizeF()
+    next_stop(person)
+    assert first > shown(person, QLabel)[0].font().pointSizeF()

@@ -1,6 +1,7 @@
 """The column beside the picture of a slide: its text at the top, and its question or sliders below.
 
 The longest stop decides the type size and the places, so that nothing moves from one stop to the next.
+But if a tall question needs much smaller type, the stops without this question keep their own size.
 """
 
 from collections.abc import Sequence
@@ -18,6 +19,9 @@ from raftviz.ui.teaching.lessons.cards.page_zoom import (
 
 _GAP, _RIGHT_MARGIN = 14, 8
 
+_MUCH_SMALLER = 0.85
+"""Below this ratio of two type sizes, larger text is worth a change of size between stops."""
+
 
 @attrs.frozen
 class ColumnSizes:
@@ -28,6 +32,8 @@ class ColumnSizes:
     """The free height above and below the longest stop."""
     text_height: int
     """The height of the longest text above sliders."""
+    without_question: "ColumnSizes | None" = None
+    """The sizes of the stops without a question, if they have their own."""
 
 
 class _ColumnPart(QWidget):
@@ -48,6 +54,7 @@ class SlideColumn(QWidget):
         super().__init__()
         self._texts, self._lower = _ColumnPart(texts, self), _ColumnPart(lower, self)
         self.has_sliders = has_sliders
+        self.has_question = bool(lower) and not has_sliders
         self._zooms: list[PageZoom] = []
         # The result of sliders grows downwards. A question stands on the bottom of the column.
         order = (self._lower, None) if has_sliders else (None, self._lower)
@@ -73,6 +80,8 @@ class SlideColumn(QWidget):
 
     def arrange(self, room: QSize, sizes: ColumnSizes) -> None:
         """Put the parts at their places. A text that the votes have made too long gets smaller."""
+        if sizes.without_question and not self.has_question:
+            sizes = sizes.without_question
         texts, lower = self._part_zooms()
         width, margin = room.width() - _RIGHT_MARGIN, sizes.margin
         if self.has_sliders:
@@ -91,6 +100,20 @@ class SlideColumn(QWidget):
 
 
 def shared_sizes(columns: Sequence[SlideColumn], room: QSize, largest: float) -> ColumnSizes:
+    """Return the sizes for the stops of a slide. A question is tall if it takes most of the column."""
+    sizes = _fitting_sizes(columns, room, largest)
+    plain = [column for column in columns if not column.has_question]
+    questions = (
+        column.heights(sizes.scale, room.width())[1] for column in columns if column.has_question
+    )
+    if plain and any(2 * height > room.height() for height in questions):
+        own = _fitting_sizes(plain, room, largest)
+        if sizes.scale < _MUCH_SMALLER * own.scale:
+            return attrs.evolve(sizes, without_question=attrs.evolve(own, margin=sizes.margin))
+    return sizes
+
+
+def _fitting_sizes(columns: Sequence[SlideColumn], room: QSize, largest: float) -> ColumnSizes:
     """Return the largest type size in which all columns fit, and the places that follow from it."""
     scale, longest, above = largest, 0, 0
     scales = scales_from(largest)
