@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Iterable
 from raftviz.core.explain.effects import Effect, holders, is_retry, is_uncounted_copy
 from raftviz.core.explain.entry_words import distinct_entries_words, entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold, has_secret_bug, may_cite
+from raftviz.core.explain.member_changes import change_between, members_after
 from raftviz.core.explain.receipts import is_seat_count, receipt_words, ticket_holder
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
@@ -118,6 +119,8 @@ class EffectText:
                 )
             case MilestoneKind.APPEND if is_retry(effect, self._moment.branch):
                 return self._say("{me} appended {entries} again: the request was repeated.")
+            case MilestoneKind.APPEND if change := self._member_change:
+                return self._say("{me} appended {entries}, which {change}.", change=change)
             case MilestoneKind.APPEND:
                 return self._say("{me} appended {entries} to its log.")
             # The server has not “stored” the entries yet: it is still writing them to its disk.
@@ -191,6 +194,16 @@ class EffectText:
     def _server(self) -> Server:
         assert isinstance(self._record.after, Host)
         return self._record.after.server
+
+    @property
+    def _member_change(self) -> str:
+        """What the effect's only entry does to the members, such as “removes the voter S1”, or an empty text."""
+        entries, moment = self._effect.entries, self._moment
+        if len(entries) != 1 or (members := entries[0].configuration) is None:
+            return ""
+        before = members_after(moment, self._server.log, entries[0].index - 1)
+        change = change_between(before, members, entries[0].index, moment.naming)
+        return change.words or "lists the members"
 
     def _status(self) -> Phrase:
         """If a server has stopped or started, say so."""

@@ -4,7 +4,7 @@ With the clock, a client's timer causes the repetition. On the whiteboard it is 
 client's search for the leader.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from raftviz.core.session.due_timeouts import OWN_MOVES, leader_terms
 from raftviz.core.session.leadership import working_leader
@@ -69,12 +69,12 @@ def keeps_asking(moment: Moment) -> bool:
     return any(client.retries for client in moment.state.clients.values())
 
 
-def waiting_sentence(moment: Moment) -> str:
+def waiting_sentence(moment: Moment, omitted: Collection[int]) -> str:
     """Name the clients that were made to wait at their servers, or return an empty text."""
     names = [
         moment.naming.name(address)
         for address, client in sorted(moment.state.clients.items(), reverse=True)
-        if client.operation and client.operation.waits
+        if client.operation and client.operation.waits and address not in omitted
     ]
     if not names:
         return ""

@@ -16,6 +16,7 @@ from raftviz.core.session.going_on import go_on, standstill
 from raftviz.core.session.retries import shows_retry
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.session.ways_on import way_on
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Release, Timeout, Whiteboard
@@ -86,10 +87,11 @@ class Detour(Session):
 
     @property
     def standstill(self) -> str:
-        """The text that says who waits and that nothing more would happen, or an empty text."""
+        """The text that says who waits, that nothing more happens, and what would go on, or an empty text."""
         if self._releases() or not (sentence := standstill(self)):
             return ""
-        return f"{waiting_sentence(self.moment)} {sentence}".lstrip()
+        way = way_on(self.moment)
+        return f"{waiting_sentence(self.moment, way.served)} {sentence} {way.sentence}".strip()
 
     def _releases(self) -> tuple[Action, ...]:
         if self.is_on_whiteboard or not self.at_end:

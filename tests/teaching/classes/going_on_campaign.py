@@ -5,15 +5,18 @@ The oracle uses only the simulator. It knows nothing of news, of due moves or of
 
 # ruff: noqa: T201
 
+import re
 import sys
 from collections import Counter
 
 from raftviz.core.offers.side_moves import isolate
 from raftviz.core.session import going_on
 from raftviz.core.session.detour import Detour, detour_from
+from raftviz.core.session.ways_on import WITH_OPTION
 from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.possible_moves import next_command
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.actions.types import Crash, Drop, Whiteboard
+from raftviz.core.sim.actions.types import Crash, Drop, Request, SetOption, Whiteboard
 from raftviz.core.sim.recorded_position import why_not_continued
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.server_settings import settings_of
@@ -57,20 +60,70 @@ def successes(world):
     )
 
 
-def refutation(moment, sentence):
-    """Run the clock, and return the change that contradicts the sentence, or an empty text."""
-    observe = successes if sentence.endswith(REPETITIONS) else contents
+def with_clock(moment, *actions):
+    """Perform the actions, and yield the world after each election timeout."""
     world = World.aside(moment)
-    before = observe(world)
     if world.network.is_whiteboard:
         perform(world, Whiteboard(is_on=False))
+    for action in actions:
+        perform(world, action)
     settings = (settings_of(world.settings, world.network, server) for server in world.hosts)
     timeout_us = max(own.election_timeout_us[1] for own in settings)
     for _ in range(TIMEOUTS):
         world.run_until(world.time_us + timeout_us)
+        yield world
+
+
+def write_has_results(moment, leader, results):
+    """Return whether a write does all that the words promise, and replaces entries on no other server."""
+    state, name = moment.state, moment.naming.name
+    command = next_command(state, moment.history.settings.options.machine)
+    *_, world = with_clock(moment, Request(command, leader, waits=True))
+    old, new = state.hosts[leader].server, world.hosts[leader].server
+    rest, _, replaced = results.partition("replace ")
+    applied, _, answered = rest.partition("answer ")
+    lost = {
+        name(at): {entry.index for entry in host.server.log if entry.index > old.commit_index}
+        - {entry.index for entry in world.hosts[at].server.log if entry in [*host.server.log]}
+        for at, host in state.hosts.items()
+    }
+    served = {name(at) for at, it in state.clients.items() if it.operation} - {
+        name(at) for at, it in world.clients.items() if it.operation
+    }
+    losers = {*re.findall(r"S\d+", replaced)}
+    return (
+        all(old.commit_index < index <= new.last_applied for index in indexes_in(applied))
+        and {*re.findall(r"[A-Z]\w+", answered)} == served
+        and losers == {server for server, indexes in lost.items() if indexes}
+        and all(indexes_in(replaced) <= lost[server] for server in losers)
+    )
+
+
+def indexes_in(words):
+    return {*map(int, re.findall(r"\b\d+", words))}
+
+
+def would_go_on(moment, sentence):
+    """Return whether the cluster would go on as the sentence says, if it says so."""
+    if promise := re.search(r"next write, S(\d+) would (.*)", sentence):
+        return write_has_results(moment, int(promise[1]), promise[2])
+    for option, words in WITH_OPTION.items():
+        if words in sentence:
+            changes = (SetOption(option, value=True, server=at) for at in moment.state.hosts)
+            *_, world = with_clock(moment, *changes)
+            before, after = (dict(successes(state)[0]) for state in (moment.state, world))
+            return bool(after.keys() - before.keys())
+    return True
+
+
+def refutation(moment, sentence):
+    """Run the clock, and return the change that contradicts the sentence, or an empty text."""
+    observe = successes if any(words in sentence for words in REPETITIONS) else contents
+    before = observe(moment.state)
+    for world in with_clock(moment):
         if observe(world) != before:
             return f"“{sentence}”, but {before} becomes {observe(world)}"
-    return ""
+    return "" if would_go_on(moment, sentence) else f"“{sentence}”, but it goes on differently"
 
 
 def fault_of(detour):

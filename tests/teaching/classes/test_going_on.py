@@ -5,6 +5,7 @@ import pytest
 from raftviz.core.explain.point import shown_point
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
+from raftviz.core.session.ways_on import NEXT_WRITE, WITH_OPTION
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
@@ -144,3 +145,72 @@ def test_each_rejection_and_each_lower_next_index_is_a_step():
     told = sentences(what_if(start, "crash S1; elect S2 with S3 S5", "skip_terms=off"))
     deeds = [" ".join(sentence.split()[:2]) for sentence in told]
     assert deeds == ["S4 rejected", "S2 went", "S4 rejected", "S2 went", "S4 copied"]
+
+
+STALE = "partition S1 S2; elect S3 with S4 S5; request x=2 to S1 wait; copy S1 -> S2"
+
+
+def next_write(leader, results):
+    return NEXT_WRITE.format(leader=leader, results=results)
+
+
+def ended(start, actions, options=""):
+    final_state(detour := what_if(start, actions, options))
+    return detour
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("clock", ["", "; whiteboard off"])
+@pytest.mark.parametrize(
+    ("actions", "sentence"),
+    [
+        (f"{STALE}; heal", next_write("S3", "replace entry 1 on S1 and S2")),
+        (
+            f"{STALE}; request x=3 to S1 wait; heal",
+            next_write("S3", "replace the stale entries on S1 and S2"),
+        ),
+        (
+            "request x=1 to S1 wait; copy S1 -> S2; crash S1; elect S2 with S3 S4",
+            next_write("S2", "commit entry 1 and answer C1"),
+        ),
+        ("cut S2 -> S1; cut S3 -> S1; cut S4 -> S1", WITH_OPTION["check_quorum"]),
+        ("option campaign off; crash S1", WITH_OPTION["campaign"]),
+        (STALE, QUIET),
+        ("crash S1", QUIET),
+    ],
+)
+def test_the_last_sentence_says_what_would_go_on(actions, sentence, clock):
+    detour = ended(BOARD, actions + clock)
+    assert detour.standstill.endswith(sentence)
+    assert not fault_of(detour)
+
+
+def test_a_read_that_waits_for_a_write_is_not_told_to_ask_again():
+    read = 'crash S1; elect S2 with S3 S4; request "get x" to S2 wait'
+    detour = ended(COMMITTED, read, "reads=index")
+    assert detour.standstill == f"{QUIET} {next_write('S2', 'apply entry 1 and answer C1')}"
+    assert not fault_of(detour)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        next_write("S3", "replace entry 1 on S1"),
+        next_write("S3", "replace entry 2 on S1 and S2"),
+        next_write("S3", "commit entry 2 and replace entry 1 on S1 and S2"),
+        next_write("S3", "answer C1 and replace entry 1 on S1 and S2"),
+        *WITH_OPTION.values(),
+    ],
+)
+def test_the_oracle_refutes_a_wrong_promise(sentence):
+    assert refutation(ended(BOARD, f"{STALE}; heal").moment, sentence)
+
+
+@pytest.mark.parametrize(
+    ("members", "words"),
+    [("S2 S3 S4 S5", "removes the voter S1"), ("S1 S2 S3", "begins joint consensus")],
+)
+def test_a_change_of_the_members_is_told_by_its_content(members, words):
+    detour = what_if(COMMITTED, f"members {members}")
+    assert words in str(shown_point(detour, detour.told_moment).headline.phrase)

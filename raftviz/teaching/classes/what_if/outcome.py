@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from raftviz.core.explain.receipts import receipt_for, receipts_at, rival_receipts
 from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.session.leadership import reaches_majority
+from raftviz.core.session.ways_on import way_on
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -23,8 +24,9 @@ _MOST_SEATS = 3
 
 
 def outcome_of(run: Recovery) -> str:
-    """Say how the servers have adapted, who leads, and what became of the requests."""
-    return " ".join([*_adaptations(run), _leadership(run), *_results(run)])
+    """Say how the servers have adapted, who leads, what became of the requests, and what would go on."""
+    way = way_on(run.world.moment)
+    return " ".join([*_adaptations(run), _leadership(run), *_results(run), way.sentence]).rstrip()
 
 
 def _adaptations(run: Recovery) -> Iterator[str]:
@@ -93,9 +95,6 @@ def _results(run: Recovery) -> Iterator[str]:
             yield f"{listed(holders)} {'keep their seats' if holders[1:] else 'keeps the seat'}."
         else:
             yield "No confirmed request is lost."
-        last = max(receipt.entry.index for receipt in receipts_at(now) if receipt.entry)
-        if (leader := run.working_leader) and run.world.hosts[leader].server.commit_index < last:
-            yield f"{run.name(leader)} applies entry {last} once it commits a newer entry."
 
 
 def _result(run: Recovery, now: Moment, command: Command) -> tuple[str, str]:

@@ -1,6 +1,7 @@
 """A teacher finds a choice of *What if…* by its digit or by words, and the picture stays."""
 
 from collections.abc import Iterator
+from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
@@ -8,13 +9,18 @@ from PySide6.QtCore import QSize, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 
+from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.teaching.classes.what_if import other_answer, other_runs
+from raftviz.ui.teaching.classes.what_if.action_offers import action_offers
 from raftviz.ui.teaching.classes.what_if.another_rule import ANOTHER_RULE, another_rule
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.choice_card import NOTHING_FOUND, ChoiceCard
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
 from raftviz.ui.teaching.classes.what_if.other_runs import other_size, prepared_stories
+from tests.core.sim.whiteboards import COMMITTED, board
+from tests.ui.teaching.classes.class_votes import DECISION, ask
 from tests.ui.teaching.classes.class_window import one_screen, person
 from tests.ui.teaching.classes.what_if_bar import choose, click, present
 from tests.ui.user import Person
@@ -26,7 +32,7 @@ CLASS = "class-of-45-minutes"
 
 def found(typed: str) -> list[str]:
     questions = [
-        ask(Mock(), Mock(shown=None)) for ask in (another_rule, other_size, prepared_stories)
+        offer(Mock(), Mock(shown=None)) for offer in (another_rule, other_size, prepared_stories)
     ]
     return [offer.title for offer in OfferSearch(lambda: questions).find(typed)]
 
@@ -53,6 +59,20 @@ def test_the_words_of_a_title_find_its_choice(typed: str, title: str) -> None:
 @pytest.mark.parametrize("typed", ["leader renumbers old entries", "reboot loses money", "S1 dies"])
 def test_words_that_no_title_has_find_nothing(typed: str) -> None:
     assert not found(typed)
+
+
+@pytest.mark.parametrize("typed", ["snapshot lost", "snapshots dropped"])
+def test_a_part_of_its_name_finds_a_message(typed: str) -> None:
+    kinds = "InstallSnapshot", "Snapshot response"
+    offers = [WhatIfOffer(f"Lost message: {kind}", Mock()) for kind in kinds]
+    assert OfferSearch(offers.copy).find(typed) == offers
+
+
+@pytest.mark.parametrize(("hidden", "count"), [(set(), 4), ({"roles"}, 0)])
+def test_only_a_visible_role_finds_actions(hidden: set[str], count: int) -> None:
+    detours = Mock(obstacle="", position=board(COMMITTED, "5").moment)
+    offers = action_offers(detours, Secrecy(details=USUAL_DETAILS - hidden))
+    assert len(OfferSearch(offers.copy).find("follower read")) == count
 
 
 def pause(card: ChoiceCard) -> None:
@@ -170,3 +190,9 @@ class TestOnSlides:
         present(person, CLASS, 2)
         QTest.keyClicks(card := opened(person), "2\b")
         assert card.offers["2"].title == ANOTHER_RULE
+
+    @pytest.mark.long
+    def test_a_found_action_begins_a_what_if(self, person: Person, tmp_path: Path) -> None:
+        show = ask(person, tmp_path, DECISION, presents=True)
+        QTest.keyClicks(opened(person), "restart S1\r")
+        assert show.detours.current.moment.state.hosts[1].is_up

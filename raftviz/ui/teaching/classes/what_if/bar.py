@@ -24,6 +24,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.what_if.action_offers import action_offers
 from raftviz.ui.teaching.classes.what_if.another_rule import another_rule, usual_rules
 from raftviz.ui.teaching.classes.what_if.button_line import ButtonLine, DigitButton
 from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
@@ -35,6 +36,7 @@ from raftviz.ui.teaching.classes.what_if.other_runs import (
     lost_message,
     other_size,
     prepared_stories,
+    shows_sliders,
 )
 from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
 from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
@@ -90,7 +92,7 @@ class WhatIfBar(QWidget):
         self.buttons = {row[0]: small_button(*row) for row in rows}
         for topic in _TOPICS:
             self.buttons[topic].setCheckable(True)
-        self.heading = text_label(tone="accent", bold=True, wraps=False)
+        self.heading = text_label(tone="accent", bold=True)
         self.heading.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.digits = [DigitButton(place + 1) for place in range(DIGITS)]
         for place, button in enumerate(self.digits):
@@ -237,10 +239,12 @@ class WhatIfBar(QWidget):
             self._offer(self._questions() or slide_offers(self._show))
 
     def _searched(self) -> list[WhatIfOffer]:
-        """Return the slides and the questions. The search also has room for all usual rules."""
+        """Return the slides and the questions. The search also has room for all usual rules and actions."""
         questions = self._questions()
         if questions:
             questions.append(usual_rules(self._detours))
+            if not shows_sliders(self._show):
+                questions += action_offers(self._detours, self._controller.session.moment.secrecy)
         return [*slide_offers(self._show), *questions]
 
     def _questions(self) -> list[WhatIfOffer]:

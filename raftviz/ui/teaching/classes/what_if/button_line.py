@@ -36,7 +36,7 @@ class DigitButton(QPushButton):
 
 
 class ButtonLine(QWidget):
-    """Shows some of its ``parts``. If they are too wide, their text becomes smaller."""
+    """Shows some of its ``parts``. If they are too wide, their text becomes smaller, and a long one wraps."""
 
     def __init__(self, *parts: QLabel | QPushButton) -> None:
         super().__init__()
@@ -69,7 +69,11 @@ class ButtonLine(QWidget):
     def _width(self, part: QLabel | QPushButton, scale: float) -> int:
         metrics = self._metrics(scale, bold=isinstance(part, QLabel))
         text = part.digit + part.label if isinstance(part, DigitButton) else part.text()
-        return metrics.horizontalAdvance(text) + round(_PADDING * metrics.height())
+        width = metrics.horizontalAdvance(text)
+        is_long_text = isinstance(part, QLabel) and 2 * width > self.width()
+        if is_long_text and 2 * metrics.lineSpacing() <= self.height():
+            width = (width + max(map(metrics.horizontalAdvance, text.split()))) // 2
+        return width + round(_PADDING * metrics.height())
 
     def _arrange(self) -> None:
         scale, widths = 1.0, {}

@@ -1,5 +1,6 @@
 """Filters the choices of *What if…* by the words of their titles."""
 
+import re
 import sqlite3
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -13,6 +14,9 @@ from raftviz.teaching.lookup.articles import Article
 from raftviz.teaching.lookup.index import ArticleIndex
 from raftviz.teaching.lookup.wording import without_fillers
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+
+_INNER_WORD = re.compile(r"(?<=[a-z])[A-Z][a-z]+")
+"""A later part of a name such as “InstallSnapshot”."""
 
 
 class OfferSearch:
@@ -37,6 +41,7 @@ class OfferSearch:
 def has_words(title: str, typed: str) -> bool:
     """Return whether each typed word begins a word of a title. Words such as “the” do not count."""
     words, wanted = words_in(title.lower()), without_fillers(words_in(typed.lower()))
+    words += map(str.lower, _INNER_WORD.findall(title))
     return all(any(word.startswith(start) for word in words) for start in wanted)
 
 

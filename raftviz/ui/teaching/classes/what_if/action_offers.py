@@ -1,0 +1,42 @@
+"""Offers the actions of the bar to the search, which finds a server by its name or its role."""
+
+from functools import partial
+
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.offers.offer import Offer, possible
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.server import Follower, Leader
+from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
+from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
+
+
+def action_offers(detours: Detours, secrecy: Secrecy) -> list[WhatIfOffer]:
+    """Return a group for the cluster and for each server. ``secrecy`` is that of the displayed picture."""
+    if detours.obstacle:
+        return []
+    moment = detours.position
+
+    def perform(offer: Offer) -> None:
+        detours.perform(offer.action, offer.after)
+
+    def choices(thing: PickedServer | None) -> list[WhatIfOffer]:
+        actions = (offer for offer in possible(offers_for(moment, thing)) if not offer.is_group)
+        return [WhatIfOffer(offer.title, partial(perform, offer)) for offer in actions]
+
+    servers = [(_role(moment, at, secrecy), PickedServer(at)) for at in moment.state.hosts]
+    return [
+        WhatIfOffer(f"{name}…", partial(choices, thing))
+        for name, thing in ((CLUSTER, None), *servers)
+    ]
+
+
+def _role(moment: Moment, server: int, secrecy: Secrecy) -> str:
+    host = moment.state.hosts[server]
+    if secrecy.hides_cluster or not (secrecy.shows("roles") and host.is_up):
+        return "Server"
+    if isinstance(host.server.role, Leader):
+        return "Leader"
+    return "Follower" if isinstance(host.server.role, Follower) else "Candidate"
