@@ -7,6 +7,7 @@ import pytest
 from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
+from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.lessons.library.catalog import lessons_in, read_file
@@ -62,6 +63,15 @@ def names_in_exams():
 
 def test_the_class_takes_45_minutes(slides):
     assert sum(slide.minutes for slide in slides) == 45
+
+
+def test_each_figure_has_a_slide_with_its_title(slides):
+    pages = {
+        SlidePicture.find(slide.picture, lesson_path()).page: slide.title
+        for slide in slides
+        if slide.picture
+    }
+    assert pages == dict(enumerate(page_titles(lesson_path("raft-overview.pdf")), 1))
 
 
 def test_the_plan_names_each_stop_in_its_order(slides, stops):

@@ -14,9 +14,11 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.files.scenario_files import read_scenario
+from raftviz.raft.cluster import Options
 from raftviz.resources import asset_path
 from raftviz.tools.experiments.studies import Positions, typical_study
 from raftviz.tools.experiments.sweep import StudyResult, run_study
+from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
@@ -61,7 +63,8 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
         else:
             _show_sliders(context, name, positions, back)
     else:
-        story, stop = _bug_story(link.place) if changes else (_scenario_story(link), 1)
+        options = detours.slide_options if detours else Options()
+        story, stop = _bug_story(link.place, options) if changes else (_scenario_story(link), 1)
         if detours:
             detours.pause_for_choice()
             detours.tell(story, question.title)
@@ -72,14 +75,15 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
             bar.play(story, stop)
 
 
-def _bug_story(change: str) -> tuple[SideStory, int]:
+def _bug_story(change: str, options: Options) -> tuple[SideStory, int]:
     """Return the story of a change, and the first stop at which Raft would decide differently."""
     verdict = stored_verdict([change])
     assert verdict is not None
-    assert verdict.story is not None
-    story = story_of_change(change, verdict)
-    moves = verdict.story.moves[-story.moves :]
-    return story, next(stop for stop, move in enumerate(moves, 1) if move.in_raft)
+    story = story_of_change(change, verdict, options)
+    told = adapted_verdict(verdict, options)[0].story
+    assert told is not None
+    moves = told.moves[-story.moves :]
+    return story, next((stop for stop, move in enumerate(moves, 1) if move.in_raft), 1)
 
 
 def _scenario_story(link: WatchLink) -> SideStory:

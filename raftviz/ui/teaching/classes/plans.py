@@ -246,11 +246,16 @@ class ClassPlans(QObject):
 
     def _copies_for(self, target: Path, lesson_folders: Sequence[Path] = ()) -> list["FileCopy"]:
         """Return the files that the plan needs and that the folder ``target`` lacks."""
-        from raftviz.teaching.classes.needed_files import copies_for_plan
+        from raftviz.teaching.classes.needed_files import copies_for_pictures, copies_for_plan
 
         assert self.plan is not None
         folders = [*(path.parent for path in self._own_path()), *lesson_folders]
-        return copies_for_plan(self.plan, [*dict.fromkeys(folders)], target)
+        copies = copies_for_plan(self.plan, [*dict.fromkeys(folders)], target)
+        if self.folder and not self._own_path():
+            # Each raftviz finds the included lessons, but pictures must be beside the plan.
+            pictures = copies_for_pictures(self.plan.slides, self.folder, target)
+            return [*{copy.target: copy for copy in (*copies, *pictures)}.values()]
+        return copies
 
     def _write_new(self, folder: Path, title: str, data: bytes) -> str:
         """Write the plan to a new file. Return sentences about the files that it needs. Raises OSError."""

@@ -19,6 +19,8 @@ from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.consequences.future import harms_of
+from raftviz.tools.search.verdict.adapted import adapted_verdict
+from raftviz.tools.search.verdict.model import Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
@@ -90,14 +92,26 @@ def _is_bad_luck(act: acts.Action | None) -> bool:
 
 def of_belief(home: Session, variant: str, details: Details | None = None) -> SideStory:
     """Prepare the story of a bug, by default with the details that the session ``home`` shows."""
-    return of_changed_rule(variant, of_story(home.spoilers.secrecy, details))
+    verdict, difference = stored_verdict([variant]), ""
+    if verdict is not None:
+        verdict, difference = adapted_verdict(verdict, home.history.settings.options)
+    story = of_changed_rule(variant, of_story(home.spoilers.secrecy, details), verdict=verdict)
+    return attrs.evolve(story, opening=f"{story.opening} {difference}".strip())
 
 
 def of_changed_rule(
-    variant: str, secrecy: Secrecy, least_moves: int = _LEAST_MOVES, *, names_raft: bool = False
+    variant: str,
+    secrecy: Secrecy,
+    least_moves: int = _LEAST_MOVES,
+    *,
+    names_raft: bool = False,
+    verdict: Verdict | None = None,
 ) -> SideStory:
-    """Prepare the stored story of a change. If it ``names_raft``, a move also tells how Raft decides."""
-    verdict = stored_verdict([variant])
+    """Prepare the story of a change, by default from its stored verdict.
+
+    If it ``names_raft``, a move also tells how Raft decides.
+    """
+    verdict = verdict or stored_verdict([variant])
     if verdict is not None and verdict.story is not None:
         text, moves = shown_scenario(verdict.story), verdict.story.moves
         ending = str(capitalized(verdict.ending))

@@ -100,7 +100,7 @@ class TestOnSlides:
     @pytest.mark.long
     def test_the_rule_of_a_slide_comes_first(self, person: Person) -> None:
         show = present(person, CLASS, 2)
-        for slide, change in {2: "many_votes", 6: TWO_COPIES, 12: "pipeline_unchecked"}.items():
+        for slide, change in {2: "many_votes", 6: TWO_COPIES, 13: "pipeline_unchecked"}.items():
             show.open(slide)
             assert likely_changes(show.shown)[0] == change
 

@@ -284,7 +284,7 @@ class TestIncludedPlans:
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
-        stops = present(person, CLASS, 14, -1).shown.stops
+        stops = present(person, CLASS, 17, -1).shown.stops
         assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
 
     @pytest.mark.usefixtures("discards_window")
@@ -349,7 +349,7 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", [11, 13])
+    @pytest.mark.parametrize("slide", [12, 15])
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: int) -> None:
         show = present(person, CLASS, slide)

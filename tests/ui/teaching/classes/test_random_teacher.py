@@ -23,7 +23,8 @@ LESSONS = Path(__file__).parents[4] / "lessons"
 SLIDES = [
     (plan, number)
     for plan in ("class-of-45-minutes", "second-class")
-    for number, _ in enumerate(read_plan((LESSONS / f"{plan}.plan.md").read_bytes()).slides)
+    for number, slide in enumerate(read_plan((LESSONS / f"{plan}.plan.md").read_bytes()).slides)
+    if slide.lesson or slide.directives
 ]
 
 

@@ -1,22 +1,55 @@
 """A teacher finds the included classes, and takes their slides into an own plan."""
 
+from pathlib import Path
+
 import pytest
 
 from raftviz.teaching.classes.class_plan import ENDING, read_plan
+from raftviz.teaching.classes.slide_pictures import picture_files
 from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
+from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
+from raftviz.ui.teaching.classes.what_if.another_rule import show_change
 from tests.teaching.classes.prepared_slides import prepared
-from tests.ui.teaching.classes.class_window import begin, person
+from tests.ui.teaching.classes.class_window import begin, one_screen, person
 from tests.ui.teaching.classes.slide_editing import choose
+from tests.ui.teaching.classes.what_if_bar import present
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-__all__ = ["person"]
+__all__ = ["one_screen", "person"]
 
 
 def test_the_home_page_offers_each_included_plan(person: Person) -> None:
     names = {path.name.removesuffix(ENDING) for path in plans_in(shipped_folder())}
     assert names <= {*person.home("classes")}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_edited", [True, False])
+def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_edited) -> None:
+    plans = person.window.class_plans
+    plans.open(str(shipped_folder() / "class-of-45-minutes.plan.md"))
+    if is_edited:
+        plans.change(plans.show.slides[1:], 0)
+    else:
+        plans.save_as(tmp_path / "copy.plan.md")
+    plans.show.cache.stop()
+    assert plans.folder != shipped_folder()
+    assert len([*picture_files(plans.show.slides, plans.folder)]) == 4
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+@pytest.mark.parametrize("slide", [8, 15])
+def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, slide) -> None:
+    detours = present(person, "second-class", slide).detours
+    show_change(detours, "commit_any_term")
+    assert WITHOUT_NO_OP in person.window.controller.caption
+    for change in ("no_log_check", "always_saves"):
+        show_change(detours, change)
+        options = detours.current.history.settings.options
+        assert (options.no_op, options.reads) == (True, "index")
 
 
 @pytest.mark.long

@@ -13,7 +13,9 @@ from raftviz.core.sim.details import USUAL_DETAILS, DetailChange
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.raft.cluster import Options
 from raftviz.raft.sentences import capitalized
+from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
@@ -82,14 +84,16 @@ def _offers(detours: Detours, changes: Iterable[str]) -> list[WhatIfOffer]:
 
 def show_change(detours: Detours, change: str) -> None:
     """Play the story of a change. If it has none, show why it is safe, below a cluster that follows it."""
-    verdict = stored_verdict([change])
+    verdict, options = stored_verdict([change]), detours.slide_options
     assert verdict is not None
     if verdict.story is None:
         title = f"{what_if_question(change)} {verdict.headline}"
-        detours.show(_cluster_with(change), title, verdict.reason)
+        detours.show(_cluster_with(change, options), title, verdict.reason)
     else:
         title = f"{what_if_question(change)} {_short_verdict(verdict)}"
-        detours.tell(story_of_change(change, verdict), title)
+        story = story_of_change(change, verdict, options)
+        # The class needs time to read how this cluster differs from the slide.
+        detours.tell(story, title, waits=story.opening != _OPENING)
 
 
 def _short_verdict(verdict: Verdict) -> str:
@@ -99,21 +103,26 @@ def _short_verdict(verdict: Verdict) -> str:
     return "It can be unsafe." if verdict.main_answer.extension else "Unsafe."
 
 
-def story_of_change(change: str, verdict: Verdict) -> SideStory:
-    """Return the story of a verdict, whose moves also tell how Raft decides."""
-    played = of_changed_rule(change, _SECRECY, _LEAST_MOVES, names_raft=True)
+def story_of_change(change: str, verdict: Verdict, options: Options) -> SideStory:
+    """Return the story of a verdict for a slide with these options. Its moves also tell how Raft decides."""
+    verdict, difference = adapted_verdict(verdict, options)
+    opening = f"{_OPENING} {difference}".strip()
+    played = of_changed_rule(change, _SECRECY, _LEAST_MOVES, names_raft=True, verdict=verdict)
     if verdict.safety is not Safety.UNSAFE:
-        return SideStory(played.run, _OPENING, f"{verdict.headline} {_RAFT_PROGRESSES}")
+        return SideStory(played.run, opening, f"{verdict.headline} {_RAFT_PROGRESSES}")
     assert played.endings is not None
     answer, (changed, rafts) = verdict.main_answer, played.endings
     # The ending tells the harm. The reason for an extension would only repeat the question.
     outcome = f"This is unsafe if {answer.extension}." if answer.extension else answer.reason
     changed = attrs.evolve(changed, title="With this rule", text=str(capitalized(answer.ending)))
-    return SideStory(played.run, _OPENING, outcome, (changed, rafts))
+    return SideStory(played.run, opening, outcome, (changed, rafts))
 
 
-def _cluster_with(change: str) -> Detour:
-    session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, variants=(change,)))
+def _cluster_with(change: str, slide_options: Options) -> Detour:
+    # Leases and local reads could do harm, for which the class would blame the safe rule.
+    reads = "index" if slide_options.reads == "index" else "log"
+    options = attrs.evolve(FIRST_CLUSTER.options, reads=reads)
+    session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, options=options, variants=(change,)))
     session.spoilers.of_lesson = lambda: _SECRECY
     session.seek(int(session.simulate_until(_ELECTED_US)))
     return Detour(session)

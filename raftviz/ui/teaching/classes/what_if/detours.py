@@ -22,7 +22,9 @@ from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.recorded_position import why_not_continued
 from raftviz.raft.addresses import standard_name
+from raftviz.raft.cluster import Options
 from raftviz.raft.sentences import Text, paragraph
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
@@ -119,6 +121,13 @@ class Detours(QObject):
     def current(self) -> Session | None:
         """The detour or the story that the window shows, or None."""
         return self._shown if self._shown is self._controller.session else None
+
+    @property
+    def slide_options(self) -> Options:
+        """The options of the slide's run or sliders, also while a detour shows another cluster."""
+        if (run := self._lessons.run) and (study := run.current.study):
+            return run_study(study, study.start).history.settings.options
+        return self._controller.own_session.history.settings.options
 
     @property
     def story(self) -> SideStory | None:

@@ -1,0 +1,180 @@
+"""Draw the figures of the first ready class: ``python -m tests.guides.class_figures``.
+
+Each figure is a page of one PDF file. Plans name the pages by their numbers, so add further pages at the end.
+"""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from PySide6.QtCore import QMarginsF, QPointF, QRectF, QSizeF, Qt
+from PySide6.QtGui import (
+    QColor,
+    QFont,
+    QGuiApplication,
+    QPageSize,
+    QPainter,
+    QPainterPath,
+    QPdfWriter,
+    QPen,
+)
+
+FILE = Path(__file__).parents[2] / "lessons" / "raft-overview.pdf"
+
+WIDTH, HEIGHT, MARGIN = 1280, 720, 48
+INK, MUTED, ACCENT, TINT = "#14181f", "#47505c", "#00617a", "#e9f1f5"
+LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
+
+ROLES = {
+    "Follower": "responds\nto requests",
+    "Candidate": "starts a term,\nand asks for votes",
+    "Leader": "takes commands,\nand copies its log",
+}
+APPEND_ENTRIES = {
+    "term": "the leader's term",
+    "leaderId": "the server to which followers send clients",
+    "prevLogIndex": "the index of the entry before the new ones",
+    "prevLogTerm": "the term of that entry",
+    "entries": "the new entries; a heartbeat has none",
+    "leaderCommit": "up to which index the log is committed",
+}
+APPEND_ENTRIES_RESPONSE = {
+    "term": "the follower's term",
+    "success": "false if the request's term is stale, or if the\nentry before the new ones is missing or differs",
+}
+REQUEST_VOTE = {
+    "term": "the term that the candidate wants to lead",
+    "candidateId": "the server that asks for the vote",
+    "lastLogIndex": "the index of the candidate's last entry",
+    "lastLogTerm": "the term of that entry",
+}
+REQUEST_VOTE_RESPONSE = {
+    "term": "the voter's term",
+    "voteGranted": "false if the request's term is stale,\nif another server has this term's vote,\nor if the voter's log is more up-to-date",
+}
+GUARANTEES = {
+    "Election Safety": "No term has two leaders.",
+    "Leader Append-Only": "While a server leads, it only adds to its own log.",
+    "Log Matching": "If two logs have the same term at an index,\nthey are equal up to this index.",
+    "Leader Completeness": "Once an entry is committed,\nthe leader of each later term has it.",
+    "State Machine Safety": "Servers never execute different entries\nat the same index.",
+}
+
+
+def write(
+    painter: QPainter,
+    box: QRectF,
+    text: str,
+    *,
+    size: int = 30,
+    color: str = INK,
+    bold: bool = False,
+    align: Qt.AlignmentFlag = LEFT,
+) -> None:
+    font = QFont("Noto Sans")
+    font.setPixelSize(size)
+    font.setBold(bold)
+    painter.setFont(font)
+    painter.setPen(QColor(color))
+    painter.drawText(box, align | Qt.AlignmentFlag.AlignVCenter | Qt.TextFlag.TextDontClip, text)
+
+
+def draw_title(painter: QPainter, title: str) -> None:
+    write(painter, QRectF(MARGIN, 24, WIDTH - 2 * MARGIN, 64), title, size=40, bold=True)
+
+
+def draw_card(painter: QPainter, box: QRectF) -> None:
+    painter.setPen(Qt.PenStyle.NoPen)
+    painter.setBrush(QColor(TINT))
+    painter.drawRoundedRect(box, 14, 14)
+
+
+def draw_arrow(painter: QPainter, *points: tuple[float, float]) -> None:
+    """Draw an arrow through the points."""
+    path = QPainterPath()
+    path.addPolygon([QPointF(*point) for point in points])
+    painter.strokePath(path, QPen(QColor(ACCENT), 4, j=Qt.PenJoinStyle.RoundJoin))
+    head = QPainterPath()
+    head.addPolygon([QPointF(7, 0), QPointF(-15, -11), QPointF(-15, 11)])
+    painter.save()
+    painter.translate(*points[-1])
+    painter.rotate(-path.angleAtPercent(1))
+    painter.fillPath(head, QColor(ACCENT))
+    painter.restore()
+
+
+def draw_roles(painter: QPainter) -> None:
+    draw_title(painter, "The three roles")
+    for left, (role, job) in zip((48, 500, 952), ROLES.items(), strict=True):
+        draw_card(painter, QRectF(left, 250, 280, 170))
+        name_box, job_box = QRectF(left, 262, 280, 60), QRectF(left, 322, 280, 84)
+        write(painter, name_box, role, size=38, color=ACCENT, bold=True, align=CENTER)
+        write(painter, job_box, job, size=26, color=MUTED, align=CENTER)
+    transitions = (
+        ("starts or restarts", (188, 152), [(188, 182), (188, 240)]),
+        ("times out", (414, 322), [(334, 352), (490, 352)]),
+        ("times out again", (640, 152), [(700, 244), (700, 182), (580, 182), (580, 240)]),
+        ("wins a\nmajority", (866, 302), [(786, 352), (942, 352)]),
+        (
+            "hears from this term's leader,\nor sees a higher term",
+            (445, 534),
+            [(640, 426), (640, 484), (250, 484), (250, 430)],
+        ),
+        ("sees a higher term", (640, 650), [(1092, 426), (1092, 620), (126, 620), (126, 430)]),
+    )
+    for cause, (x, y), points in transitions:
+        draw_arrow(painter, *points)
+        write(painter, QRectF(x - 250, y - 50, 500, 100), cause, align=CENTER)
+
+
+def draw_request(
+    painter: QPainter, title: str, ends: Sequence[str], *messages: dict[str, str]
+) -> None:
+    """Draw a request and its response as two cards. ``ends`` are the request's sender and receiver."""
+    draw_title(painter, title)
+    top = 112
+    for fields, (sender, receiver) in zip(messages, (ends, ends[::-1]), strict=True):
+        heights = [58 + 41 * meaning.count("\n") for meaning in fields.values()]
+        card = QRectF(230, top, WIDTH - MARGIN - 230, sum(heights) + 24)
+        draw_card(painter, card)
+        middle = card.center().y()
+        write(painter, QRectF(MARGIN, middle - 72, 160, 44), sender, color=MUTED, align=CENTER)
+        draw_arrow(painter, (MARGIN + 80, middle - 22), (MARGIN + 80, middle + 18))
+        write(painter, QRectF(MARGIN, middle + 28, 160, 44), receiver, color=MUTED, align=CENTER)
+        top += 12
+        for (name, meaning), height in zip(fields.items(), heights, strict=True):
+            write(painter, QRectF(254, top, 250, 58), name, color=ACCENT, bold=True)
+            write(painter, QRectF(516, top, 700, height), meaning)
+            top += height
+        top += 36
+
+
+def draw_guarantees(painter: QPainter) -> None:
+    draw_title(painter, "The five guarantees")
+    for row, (name, meaning) in enumerate(GUARANTEES.items()):
+        card = QRectF(MARGIN, 112 + 117 * row, WIDTH - 2 * MARGIN, 105)
+        draw_card(painter, card)
+        write(painter, card.adjusted(24, 0, 0, 0), name, size=32, color=ACCENT, bold=True)
+        write(painter, card.adjusted(424, 0, 0, 0), meaning, size=32)
+
+
+def write_figures(path: Path) -> None:
+    writer = QPdfWriter(str(path))
+    writer.setTitle("Raft's roles, requests and guarantees")
+    writer.setResolution(72)
+    writer.setPageSize(QPageSize(QSizeF(WIDTH, HEIGHT), QPageSize.Unit.Point))
+    writer.setPageMargins(QMarginsF())
+    with QPainter(writer) as painter:
+        draw_roles(painter)
+        writer.newPage()
+        title, ends = "AppendEntries and its response", ("leader", "follower")
+        draw_request(painter, title, ends, APPEND_ENTRIES, APPEND_ENTRIES_RESPONSE)
+        writer.newPage()
+        title, ends = "RequestVote and its response", ("candidate", "voter")
+        draw_request(painter, title, ends, REQUEST_VOTE, REQUEST_VOTE_RESPONSE)
+        writer.newPage()
+        draw_guarantees(painter)
+
+
+if __name__ == "__main__":
+    application = QGuiApplication(["class_figures", "-platform", "offscreen"])
+    write_figures(FILE)
