@@ -241,14 +241,19 @@ class MainWindow(WindowParts):
 
     @guarded(default=False)
     def focusNextPrevChild(self, next: bool) -> bool:  # noqa: A002, FBT001 - a method of Qt
-        """Move the focus. If its widget vanishes, Qt acts as for Tab, but this must not select a server."""
+        """Move the focus. If its widget vanishes, Qt acts as for Tab, but this must not select a server.
+
+        If a whole panel closes, the stage gets the focus, so that Space presses no unrelated button.
+        """
         focus = QApplication.focusWidget()
         if not self._is_built or focus is None or (focus.isVisible() and focus.isEnabled()):
             return super().focusNextPrevChild(next)
         with QSignalBlocker(self.canvas):
             has_moved = super().focusNextPrevChild(next)
-        if self.canvas.hasFocus():  # Remove the frame that shows the focus after Tab.
-            self.canvas.clearFocus()
+        cards = self.places.cards.values()
+        has_closed = any(card.isHidden() and card.isAncestorOf(focus) for card in cards)
+        if self.canvas.hasFocus() or (has_closed and self.canvas.isVisible()):
+            self.canvas.clearFocus()  # Remove the frame that shows the focus after Tab.
             self.canvas.setFocus()
         return has_moved
 

@@ -171,3 +171,8 @@ def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
     log = session.moment.state.hosts[1].server.log
     changes = tuple(log[index] for index, _ in log.configurations)
     assert entry_names(changes) == "the joint entry and the list of members"
+
+
+def test_a_heartbeat_tells_that_it_has_ended_a_candidacy() -> None:
+    session = board("elect S1; elect S5 with S2 S3; copy S5 -> S1")
+    assert "S1 became a follower again." in sentence(session)

@@ -30,7 +30,7 @@ from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW, LEAVE_CLUSTER
 from raftviz.raft.sentences import Text, paragraph, say
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Follower, Leader
 from raftviz.system.plurals import counted
 
 YOU_PLAY = "You play the network and the <timers>: nothing happens until you move."
@@ -337,14 +337,25 @@ class _MoveTeller:
             ]
             informed = {new.id for old, new in changes if old.current_term < new.current_term}
             erased = {new.id for old, new in changes if old.voted_for and not new.voted_for}
+            beaten = {
+                new.id
+                for old, new in changes
+                if isinstance(new.role, Follower) and not isinstance(old.role, Follower)
+            }
             secrecy, effect = self._moment.secrecy, ", and changed no log."
             if erased - informed:
                 effect = "."  # A request that erases a vote must not sound harmless.
             elif informed and not (secrecy.precedes_terms or secrecy.hides_conclusions):
                 effect = ". {informed} learned of <term> {term}."
+            elif beaten and (secrecy.hides_conclusions or not secrecy.shows("roles")):
+                effect = "."
+            elif beaten:
+                role = "<followers>" if len(beaten) > 1 else "a <follower>"
+                effect = ". {beaten} became " + role + " again."
             sentence = say(
                 "The request of the <leader> {leader} reached {servers}" + effect,
                 informed=self._naming.mentions(informed),
+                beaten=self._naming.mentions(beaten),
                 term=self._hosts[max(informed or servers)].server.current_term,
                 leader=self._name(senders[0]),
                 servers=self._naming.mentions({*servers}),

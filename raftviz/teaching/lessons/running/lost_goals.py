@@ -83,8 +83,8 @@ class _Proofs:
             activity = acts.BY_WORD[needed.arguments[0]].activity
             most = int(str(needed.value)) - (needed.relation == "<")
             times = "once" if most == 1 else f"{most} times"
-            limit = f" more than {times}" if most > 0 else ""
-            return f"you may not {activity}{limit} in this task"
+            limit = f"you may {activity} only {times} in total"
+            return limit if most > 0 else f"you may not {activity} in this task"
         if needed.name == "connected" and self._is_exceeded(needed, part):
             return "too many servers have exchanged messages"
         if not self._keeps_data:

@@ -98,7 +98,7 @@ class Outlook:
     way: Plan = ()
     """With the clock: statements that finish the tasks if waiting does not. Then ``dead_end`` is not final."""
     repairs: tuple[Action, ...] = ()
-    """The actions of ``way`` that take back the student's faults."""
+    """The actions of ``way`` that take back the student's faults, if it is safe to play after them."""
     spent: str = ""
     """If the allowed moves are used up and do not win: a sentence that says so."""
 
@@ -350,7 +350,7 @@ class LookAhead:
         if trial.open:
             failed = waited if waited and waited.open else trial
             return Outlook(dead_end=(yield from self._dead_end(step, at, _MISSED, failed)))
-        needed = (placed for placed in self._repairs(step, at) if placed in trial.plan)
+        needed = yield from self._safe_repairs(step, at, trial.plan)
         outlook = Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
         if waited is None or not waited.open:
             return outlook
@@ -464,6 +464,18 @@ class LookAhead:
         if now.network.groups and not was.network.groups:
             acts.append(Heal())
         return tuple(NumberedStatement(ActionStatement(act), 0) for act in acts)
+
+    def _safe_repairs(
+        self, step: StepProgress, at: Cursor, way: Plan
+    ) -> Generator[None, None, Plan]:
+        """Return the repairs of a way, unless its rest fails after the student has watched their effects."""
+        repairs = tuple(placed for placed in self._repairs(step, at) if placed in way)
+        if not repairs:
+            return ()
+        trial, end = StepTrial(self._session, at, step), way.index(repairs[-1]) + 1
+        yield from trial.waiting(way[:end])
+        yield from trial.settling()
+        return repairs if (yield from trial.running(way[end:])) else ()
 
     def _dead_end(
         self, step: StepProgress, at: Cursor, verdict: str, failed: StepTrial

@@ -37,10 +37,14 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from tile(box, look, theme, typeface)
         case pieces.TextLook(text, size, ink, align, bold):
             yield typeface.in_box(text, box, size, getattr(theme, ink), bold=bold, align=align)
-        case pieces.OutlineLook(ink):
+        case pieces.OutlineLook(ink, is_crashed):
             inner = box.grown(-1, -1)
+            contour = rounded(inner, min(corner_of(inner), 10) + 1)
             outline = Stroke(getattr(theme, ink), 2 * theme.stroke)
-            yield Figure(rounded(inner, min(corner_of(inner), 10) + 1), outline)
+            if is_crashed:  # The card's own dots must not fill the gaps.
+                yield Figure(contour, Stroke(theme.surface, outline.width))
+                outline = round_stroke(outline.color, outline.width, 0.5, 2.5)
+            yield Figure(contour, outline)
         case pieces.AnswerLook(mark):
             inner = box.grown(-BADGE, -BADGE)
             yield from answer_ring(inner, mark, theme, corner_of(inner))

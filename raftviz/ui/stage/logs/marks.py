@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import committed_tiles
-from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, Piece
+from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, OutlineLook, Piece
 from raftviz.ui.stage.logs.row_pieces import deleted_box
 from raftviz.ui.stage.model.cards.table import LogsTable
 
@@ -57,10 +57,11 @@ def user_marks(
     """Yield the outlines of what a lesson or a panel highlights, and of the selection."""
     for picked in (*highlighted, selected):
         if picked is not None and (box := box_of(picked, table, grid)):
-            box = box.grown(OUTLINE, OUTLINE)
+            look, box = SELECTION if picked == selected else SUBJECT, box.grown(OUTLINE, OUTLINE)
             if isinstance(picked, PickedServer):
-                box = grid.card(table.place_of(picked.id))
-            yield Piece(SELECTION if picked == selected else SUBJECT, box)
+                at = table.place_of(picked.id)
+                look, box = OutlineLook(look.ink, table.rows[at].head.is_crashed), grid.card(at)
+            yield Piece(look, box)
         elif isinstance(picked, PickedMachine):  # The card has no room for it.
             yield from user_marks(table, grid, (), PickedServer(picked.server))
 

@@ -36,6 +36,7 @@ class OutlineLook(msgspec.Struct, frozen=True, gc=False):
     """An outline with round corners: dark around the subject, and blue around the selection."""
 
     ink: Ink
+    is_crashed: bool = False
 
 
 SUBJECT, SELECTION = OutlineLook("text"), OutlineLook("accent")

@@ -60,6 +60,15 @@ _HEADROOM = 1.25
 _KEYS = (Qt.Key.Key_Left, Qt.Key.Key_Right)
 
 
+def room_beside(handle: QRectF, room: QRectF, widths: list[int]) -> QRectF:
+    """Return the side of the handle on which the first possible width fits, or else the whole room."""
+    before, after = QRectF(room), QRectF(room)
+    before.setRight(min(room.right(), handle.left() - 2))
+    after.setLeft(max(room.left(), handle.right() + 2))
+    sides = (side for width in widths for side in (before, after) if width <= side.width())
+    return next(sides, room)
+
+
 class TimeSlider(QWidget):
     """Shows and changes the displayed time. Left and Right go from mark to mark.
 
@@ -277,6 +286,8 @@ class TimeSlider(QWidget):
         """Paint the track, the marks and the handle. The track is a thin line where nothing is known yet."""
         theme, scale, y, moment = self._theme, word_scale(), self.height() / 2, self._moment
         top, radius = y - _TRACK * scale / 2, _MARK * scale
+        x = self._x_after(moment.count) if self._move_ends else self.x_of(moment.time_us)
+        handle = QRectF(x - 1.5 * scale, 3, 3 * scale, self.height() - 6)
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(theme.edge), 2))
@@ -285,7 +296,7 @@ class TimeSlider(QWidget):
             )
             labels = self.labels()
             p.setFont(self._font)
-            self._paint_terms(p, top, [box for box, _, _ in labels])
+            self._paint_terms(p, top, [box for box, _, _ in labels], handle)
             p.setBrush(QColor(theme.surface))
             for box, name, _ in labels:
                 p.setPen(QColor(theme.edge))
@@ -297,17 +308,19 @@ class TimeSlider(QWidget):
                 is_harm = mark.weight is Weight.VIOLATION
                 p.setBrush(QColor(theme.broken if is_harm else theme.text))
                 p.drawPath(shape_path("diamond", x, max(radius, top - radius), 0.8 * radius))
-            x = self._x_after(moment.count) if self._move_ends else self.x_of(moment.time_us)
             p.setBrush(QColor(theme.accent))
-            p.drawRoundedRect(QRectF(x - 1.5 * scale, 3, 3 * scale, self.height() - 6), 1.5, 1.5)
+            p.drawRoundedRect(handle, 1.5, 1.5)
             if self.hasFocus():
                 p.setPen(QPen(QColor(theme.accent), 2))
                 p.setBrush(Qt.BrushStyle.NoBrush)
                 p.drawRoundedRect(QRectF(self.rect()).adjusted(1, 1, -1, -1), 8, 8)
 
-    def _paint_terms(self, painter: QPainter, top: float, taken: list[QRectF]) -> None:
-        height = _TRACK * word_scale()
-        for term, group in groupby(self.parts(), key=itemgetter(2)):
+    def _paint_terms(
+        self, painter: QPainter, top: float, taken: list[QRectF], handle: QRectF
+    ) -> None:
+        height, all_parts = _TRACK * word_scale(), self.parts()
+        measure = painter.fontMetrics().horizontalAdvance
+        for term, group in groupby(all_parts, key=itemgetter(2)):
             parts, color = [*group], self._theme.term(term)
             left, width = parts[0][0], parts[-1][1] - parts[0][0]
             painter.setPen(QPen(Qt.PenStyle.NoPen) if term else QPen(QColor(self._theme.edge)))
@@ -321,7 +334,8 @@ class TimeSlider(QWidget):
                         room.setLeft(box.right() + 4)
                     elif box.intersects(room):
                         room.setRight(box.left() - 4)
-                measure = painter.fontMetrics().horizontalAdvance
+                if start == all_parts[-1][0]:
+                    room = room_beside(handle, room, [measure(text) for text in texts])
                 fitting = next((text for text in texts if measure(text) <= room.width()), "")
                 painter.drawText(room, Qt.AlignmentFlag.AlignVCenter, fitting)
 

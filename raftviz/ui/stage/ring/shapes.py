@@ -10,6 +10,7 @@ from math import atan2, cos, pi, sin
 from typing import Literal, NamedTuple
 
 from raftviz.core.session.selection import Picked
+from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_ring
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -184,13 +185,16 @@ def outline(
     gap = 3.0 if isinstance(sign, ServerSign) else 4.0
     if kind == "pointed":
         gap, kind = 8.0, "subject"
+    is_crashed = isinstance(sign, ServerSign) and sign.face.status is Status.CRASHED
+    dashes = (0.5, 2.5) if is_crashed else ()
 
     def draw(theme: Theme, _: Typeface) -> Drawing:
-        stroke = round_stroke(theme.text if kind == "subject" else theme.accent, 2.2 * theme.stroke)
+        ink = theme.text if kind == "subject" else theme.accent
+        stroke = round_stroke(ink, 2.2 * theme.stroke, *dashes)
         contour = rounded(Box.around(0, 0, wide + gap, high + gap), corner + gap)
         yield Figure(contour, stroke, opacity=0.35 if kind == "hovered" else 1.0)
 
-    key, room = ("outline", wide, high, corner, gap, kind), max(14, 2 * gap + 6)
+    key, room = ("outline", wide, high, corner, gap, kind, dashes), max(14, 2 * gap + 6)
     return Shape(key, 2 * wide + room, 2 * high + room, draw), sign.x, sign.y
 
 

@@ -205,3 +205,38 @@ def test_playback_goes_on_until_a_leader_can_take_the_next_request() -> None:
     run = after(Crash(1), text=WRITE)
     act_and_watch(run, Restart(1))
     assert leader_of(run.session.moment.state.hosts) is not None
+
+
+THREE_COPIES = """
+# Three copies
+
+S1 is the leader.
+
+```{do}
+request x=1 to S1
+```
+
+```{until} Commit x=1 while S4 and S5 lack it.
+committed("x=1") and not has(S4, "x=1") and not has(S5, "x=1")
+```
+
+```{solution}
+crash S4
+crash S5
+until committed("x=1") within 1s
+```
+"""
+
+
+@pytest.mark.slow
+def test_the_outlook_names_no_restarts_after_which_playing_loses_the_task() -> None:
+    found = outlook(after(*map(Crash, (2, 3, 4, 5)), text=THREE_COPIES))
+    assert found.way
+    assert not found.repairs
+
+
+@pytest.mark.slow
+def test_a_limit_of_crashes_counts_all_servers_together() -> None:
+    text = CRASH_TWO.replace("crashed(S4) and", "did(crash) <= 2 and crashed(S4) and")
+    found = outlook(after(*map(Crash, (3, 4, 5)), text=text))
+    assert "only 2 times in total" in found.dead_end.sentence

@@ -69,7 +69,7 @@ OVERWRITING = Elect(2, (3, 4, 5)), Request("x=2", 2), Copy(2, (1,))
         ('not has(S1, "x=1")', OVERWRITE, [Copy(1, (2, 3))], "S1 never deletes it"),
         ('copies("x=1") == 0', OVERWRITE, [Copy(1, (2, 3))], "no server deletes it"),
         ("answered == 0 and leader == S2", "elect S2 with S3 S4", [Copy(1, (2, 3))], "too many"),
-        ("did(crash) < 2 and leader == S2", "elect S2 with S3 S4", [Crash(1), Crash(5)], "than once"),
+        ("did(crash) < 2 and leader == S2", "elect S2 with S3 S4", [Crash(1), Crash(5)], "only once"),
         ("term == 2 and vote_is_split", "elect S2\nelect S3", [Elect(2, (3, 4))], "S2 has won term 2"),
     ],
 )  # fmt: skip

@@ -7,7 +7,7 @@ from PySide6.QtGui import QFont
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.unsound_commits import unsound_committer
-from raftviz.core.session.selection import PickedEntry
+from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -18,6 +18,7 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.marks import user_marks
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BandLook,
@@ -288,3 +289,11 @@ def test_the_word_you_never_takes_the_place_of_the_crown(qapp) -> None:
         return [sum(not isinstance(part, Label) for part in drawing) for drawing in drawings]
 
     assert crowns("you") == crowns("")
+
+
+@pytest.mark.parametrize("server", [1, 2])
+def test_only_the_outline_of_a_crashed_card_is_dotted(server):
+    table = after("crash S1")
+    (mark,) = user_marks(table, grid_for(table, LogsRoom(900, 500)), [PickedServer(server)])
+    *_, outline = draw_look(mark.look, mark.box, LIGHT, FixedTypeface())
+    assert bool(outline.stroke.dashes) == (server == 1)

@@ -2,7 +2,7 @@
 
 import attrs
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, QRectF, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
@@ -12,7 +12,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.stage.playback.time_slider import TimeSlider
+from raftviz.ui.stage.playback.time_slider import TimeSlider, room_beside
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, play
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -230,3 +230,10 @@ def test_the_handle_follows_the_pointer_through_quiet_periods(after_quiet: Perso
         handles.append(round(slider.x_of(after_quiet.session.time_us)))
     QTest.mouseRelease(slider, Qt.MouseButton.LeftButton)
     assert handles == places
+
+
+@pytest.mark.parametrize(("x", "width", "left"), [(10, 40, 15), (45, 40, 0), (45, 80, 0)])
+def test_a_label_avoids_the_handle_if_it_has_room(x: int, width: int, left: int) -> None:
+    room = room_beside(QRectF(x, 0, 3, 20), QRectF(0, 0, 100, 20), [width])
+    assert room.left() == left
+    assert room.width() >= width

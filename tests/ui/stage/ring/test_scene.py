@@ -16,6 +16,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
 from raftviz.ui.stage.model.cards.waits import waits_of
 from raftviz.ui.stage.model.motion import MotionClock
@@ -26,8 +27,9 @@ from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.shapes import outlines
+from raftviz.ui.stage.ring.shapes import outline, outlines
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
+from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.descriptions import item_lines, summary
 from tests.ui.worlds import (
     SIZE,
@@ -646,3 +648,12 @@ def test_large_text_hardly_shrinks_the_servers_in_a_low_diagram(
 def test_two_sides_have_room_for_their_words_at_large_text():
     plan = ring.layout((290, 470), (1, 2, 3, 4, 5), text_scale=1.5, groups=((1, 3, 5), (2, 4)))
     assert [area.caption.h > 0 for area in plan.sides] == [True, True]
+
+
+@pytest.mark.parametrize("server", [1, 2])
+def test_only_the_outline_of_a_crashed_server_is_dotted(server: int) -> None:
+    seen = world()
+    perform(seen, acts.Crash(1))
+    shape, _, _ = outline(picture(seen).sign(PickedServer(server)))
+    (figure,) = shape.draw(LIGHT, FixedTypeface())
+    assert bool(figure.stroke.dashes) == (server == 1)

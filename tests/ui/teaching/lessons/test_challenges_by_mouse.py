@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.moves import move_words
 from raftviz.core.offers.offer import leaves
-from raftviz.core.session.selection import PickedServer
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Action, Drop, Partition, Request
 from raftviz.core.sim.settings import Settings
@@ -21,6 +22,7 @@ from tests.course import shipped_lessons
 from tests.teaching.lessons.challenge_variations import CHALLENGES, solution_clicks
 from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
 from tests.ui.teaching.lessons.student import Student
+from tests.ui.user import selection_buttons
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped")]
 
@@ -152,3 +154,20 @@ def test_undo_reopens_the_first_of_several_tasks(qtbot, shared_window):
         student.place.buttons.undo.click()
         done.append(len(student.run.current.done_tasks))
     assert done == [1, 0]
+
+
+def test_after_a_click_in_a_panel_that_closes_the_stage_has_the_keys(qtbot, shared_window):
+    person = shared_window.open(Session.of_settings(Settings()))
+    window = person.window
+    window.activateWindow()
+    qtbot.waitUntil(window.isActiveWindow)
+    Student(person, "leaderless")
+    person.wait(1, frames=1)
+    window.controller.select(PickedMessage(max(person.state.flights)))
+    window.context.arrangement.open(PanelId.SELECTION)
+    QApplication.processEvents()
+    drop = selection_buttons(window)["drop"]
+    QTest.mouseClick(window.windowHandle(), LEFT, pos=drop.mapTo(window, drop.rect().center()))
+    QApplication.processEvents()
+    assert not drop.isVisible()
+    assert window.focusWidget() is window.canvas
