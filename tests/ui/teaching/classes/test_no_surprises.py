@@ -107,7 +107,7 @@ class TestBeginning:
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
-        assert show.progress_text == "Slide 1 of 16 · 3:00 left"
+        assert show.progress_text == "Slide 1 of 20 · 2:00 left"
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
         show = present(person, CLASS, 5, 1)
