@@ -259,3 +259,14 @@ def test_one_seat_needs_less_room_than_two(stage: Stage):
 def test_the_ring_gives_way_to_cards_with_tiny_text(stage: Stage):
     show_last(stage, of_second_class("An election in joint consensus"))
     assert stage.logs.grid.shape.small >= stage.logs.grid.room.least
+
+
+def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
+    moves = 'elect S1 with S2; request "book Ann" to S1 from C1', "copy S1 -> S2"
+    grids = []
+    for width in range(900, 1500, 100):
+        stage.resize(width, 400)
+        show_last(stage, slide_of(*moves, moment="show: values"))
+        grids.append(stage.logs.grid)
+    gaps = [grid.note.x - grid.shape.right for grid in grids if grid.room.needs.note]
+    assert min(gaps) >= 0

@@ -282,7 +282,7 @@ def _topic_width(table: LogsTable, room: LogsRoom, size: int, free: float, last:
     if room.has_narrow_ends and free - machine < min(last, _LEAST_COLUMNS - 1) * column:
         machine = round(_TWO_SEATS * size)
     if room.needs and room.needs.machine:
-        beside_logs = free - _logs_width(table, last) * size
+        beside_logs = free - (_logs_width(table, last) + room.needs.note) * size
         return min(machine, round(max(beside_logs, room.needs.machine * size)))
     return machine
 
