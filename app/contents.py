@@ -54,10 +54,10 @@ _SYSTEM_FOLDERS = ("/lib", "/lib64", "/usr/lib", "/usr/lib64")
 def hidden_modules() -> list[str]:
     """Return the modules that PyInstaller cannot find by reading import statements.
 
-    raftviz imports some of its modules by name. A lab file can import any standard module.
+    raftviz and attrs import some of their modules by name. A lab file can import any standard module.
     """
     names = list(_with_submodules("raftviz", [str(PROJECT / "raftviz")]))
-    for name in standard_modules():
+    for name in ("attr", "attrs", *standard_modules()):
         spec = find_spec(name)
         names += _with_submodules(name, spec.submodule_search_locations if spec else None)
     return names

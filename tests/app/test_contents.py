@@ -156,3 +156,8 @@ def test_the_licenses_name_the_source_of_this_version_of_qt(licenses: Path) -> N
 )
 def test_the_licenses_cover_the_libraries_inside_qt_and_pdfium(licenses: Path, notice: str) -> None:
     assert [*licenses.glob(notice)]
+
+
+@pytest.mark.slow
+def test_the_app_has_the_modules_that_attrs_imports_by_name():
+    assert {"attrs.converters", "attrs.filters", "attrs.validators"} <= {*contents.hidden_modules()}
