@@ -212,11 +212,11 @@ class _Conflict:
         """Mark the entries in which two logs differ, although they agree on an index and its term."""
         if entry_at(self.actor, self.index) != entry_at(self.witness, self.index):
             return self._two_entries("stored")
-        words, servers = (
-            f"same #{self.index}, different #{self.index - 1}",
-            sorted(self.violation.servers),
-        )
+        servers = sorted(self.violation.servers)
         others = self.violation.servers - {self.record.part}
+        words = f"same #{self.index}, different #{self.index - 1}"
+        if not others:  # The log differs from its own past, and not from another card.
+            words = f"kept #{self.index}, replaced #{self.index - 1}"
         # If a snapshot hides one of the different entries, mark the entry that follows it.
         hidden = [
             (server, self.index)

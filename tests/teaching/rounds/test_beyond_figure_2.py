@@ -105,6 +105,15 @@ def test_an_entry_that_stays_after_a_conflicting_snapshot_is_marked() -> None:
     assert harm_at(session.moment, session.checker.violations).tiles == {(me.id, me.log.last_index)}
 
 
+def test_a_log_that_differs_from_its_own_past_is_not_compared_with_other_cards() -> None:
+    drawn = situation_with(d.SNAPSHOT_CONFLICTS).as_round("snapshots", 1)
+    session, me = session_of(drawn), drawn.decision.server
+    session.dispatch(answering(drawn.decision, d.YES))
+    session.seek(session.end_of(session.branch))
+    words = f"kept #{me.log.last_index}, replaced #{me.log.last_index - 1}"
+    assert harm_at(session.moment, session.checker.violations).notes == ((me.id, words),)
+
+
 def test_the_read_of_a_new_leader_waits_for_an_entry_of_its_term() -> None:
     assert "entry of your own term" in str(situation_with(d.READ_BEHIND).decision.reason())
 

@@ -270,3 +270,9 @@ def test_seats_and_notes_leave_the_tiles_their_room(stage: Stage):
         grids.append(stage.logs.grid)
     gaps = [grid.note.x - grid.shape.right for grid in grids if grid.room.needs.note]
     assert min(gaps) >= 0
+
+
+def test_a_snapshot_does_not_seem_to_erase_the_sessions(stage: Stage):
+    show_last(stage, of_second_class("A snapshot shortens the log"))
+    for row in stage.logs.table.rows:
+        assert SessionFact in map(type, row.machine_facts)
