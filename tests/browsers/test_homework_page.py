@@ -198,11 +198,14 @@ def test_the_page_says_that_one_file_counts(tablet):
 
 
 def test_a_later_file_has_another_name_so_that_the_browser_keeps_it(tablet):
-    tablet.hand_in()
-    first = tablet.text(".status b")
-    tablet.run("Date = class extends Date { constructor(ms = Date.now() + 1000) { super(ms) } }")
-    tablet.hand_in()
-    assert tablet.text(".status b") != first
+    for second in (10, 11):
+        # In Firefox, a test's script has its own global variables, so it must name the window.
+        now = f"Date.UTC(2020, 5, 15, 12, 0, {second})"
+        tablet.run(f"window.Date = class extends Date {{ constructor(t = {now}) {{ super(t) }} }}")
+        tablet.hand_in()
+        name = tablet.text(".status b")
+        assert "-2020-06-" in name
+        assert name.endswith(f"{second}.raftviz-homework")
 
 
 def test_a_question_on_the_picture_lists_only_none_and_takes_the_keyboard(tablet):
