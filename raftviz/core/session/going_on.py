@@ -33,6 +33,7 @@ from raftviz.core.sim.events import Acted, Delivered, TimedOut, Woke
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.reach import OF_CANDIDATE, Mishap
+from raftviz.core.sim.quorum_counts import Counted, known_responses
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.core.sim.world import World
 from raftviz.raft.reasons import BACK_OFF
@@ -247,5 +248,12 @@ def _commits(copy: acts.Copy, moment: Moment) -> bool:
 
 
 def _position(world: World) -> list[object]:
-    servers = (shown_state(host.server) for host in world.hosts.values())
-    return [*servers, *(client.answered for client in world.clients.values())]
+    servers = [host.server for host in world.hosts.values()]
+    answered = (client.answered for client in world.clients.values())
+    return [*map(shown_state, servers), *map(_read_confirmations, servers), *answered]
+
+
+def _read_confirmations(server: Server) -> list[object]:
+    """Return who has confirmed a leader for each of its waiting reads."""
+    reads = server.role.tasks.reads if isinstance(server.role, Leader) else ()
+    return [known_responses(server, Counted.READ, read.round) for read in reads]

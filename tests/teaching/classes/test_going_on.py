@@ -214,3 +214,9 @@ def test_the_oracle_refutes_a_wrong_promise(sentence):
 def test_a_change_of_the_members_is_told_by_its_content(members, words):
     detour = what_if(COMMITTED, f"members {members}")
     assert words in str(shown_point(detour, detour.told_moment).headline.phrase)
+
+
+def test_a_reachable_follower_confirms_a_read_that_gets_no_majority():
+    read = 'partition S1 S2; request "get x" to S1 wait'
+    detour = ended(f"{COMMITTED}; copy S1 -> S2", read, "reads=index")
+    assert [*detour.moment.state.hosts[1].server.role.tasks.confirmed] == [2]
