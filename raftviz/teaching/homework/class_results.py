@@ -134,8 +134,17 @@ class ClassResults:
             tuple(filter(None, (split_work(self._assignment, record) for record in students))),
         )
 
-    def graded_file(self, row: GradeRow) -> GradedFile | None:
-        """Return the file that counts in a row, with the points for checked code."""
+    def graded_files(self, book: Gradebook, row: GradeRow) -> list[GradedFile | None]:
+        """Return the file whose work counts for each item of a row, with the points for checked code."""
+        files = [self._counting_file(row)] * len(book.columns)
+        for at, name in book.other_sources(row.student_id).items():
+            named = (self._with_checks(file) for file in self._files if file.file == name)
+            files[at] = next(
+                file for file in named if file.score.items[at].points == row.points[at]
+            )
+        return files
+
+    def _counting_file(self, row: GradeRow) -> GradedFile | None:
         files = [
             self._with_checks(file) for file in self._files if for_display(file.file) == row.file
         ]

@@ -1,6 +1,6 @@
 """The results of grading: the points of each student, the mistakes of the class, and unusable files."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from enum import StrEnum
 
 import attrs
@@ -249,6 +249,8 @@ class SplitWork:
     """The changes that would give each item its best result."""
     is_taken: bool
     """Whether the student's row already has points from another file."""
+    sources: Mapping[int, str]
+    """The files that have earned these points, by the indexes of the items."""
 
 
 @attrs.frozen
@@ -269,6 +271,11 @@ class Gradebook:
     def possible(self) -> float:
         """The sum of the points that the assignment offers."""
         return round(sum(column.possible for column in self.columns), 2)
+
+    def other_sources(self, student_id: str) -> Mapping[int, str]:
+        """Return the files of a student's best results that are in use, by the indexes of the items."""
+        own = (split for split in self.split_work if split.student_id == student_id)
+        return next((split.sources for split in own), {})
 
     def problems_apart_from(self, splits: Iterable[SplitWork]) -> list[FileProblem]:
         """Return the problems, except those that only say that these students have several files."""

@@ -21,12 +21,14 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
     Files that answer the same questions are second tries. The teacher's choice of a file decides between them.
     """
     is_split = len({_coverage(file) for file in student.files}) > 1
-    gains, missing, taken = [], [], []
+    gains, missing, taken, sources = [], [], [], {}
     for at, item in enumerate(assignment.items):
         change = student.changes.get(item.id)
         if change and not change.is_best_result:
             continue
         given = change.points_of(item.points) if change else 0
+        if change and (source := _file_with_points(student, at, given)):
+            sources[at] = source.file
         if is_split and (file := _better_file(student, at, given)):
             best, result = file.score.items[at], "unchecked code"
             if best.is_checked:
@@ -43,7 +45,7 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
         counting = _file_text(student, student.files[0])
         start = f"the student's {len(student.files)} files cover different work, but only {counting} counts"
     sentence = without_control_characters(". ".join((start, *missing, *taken)))
-    return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken))
+    return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken), sources=sources)
 
 
 def is_superseded(student: StudentRecord, at: int, change: PointChange) -> bool:
@@ -67,6 +69,10 @@ def _coverage(file: GradedFile) -> frozenset[tuple[str, tuple[str, ...], int]]:
         for item in file.score.items
         if item.effort is not Effort.NONE
     )
+
+
+def _file_with_points(student: StudentRecord, at: int, points: float) -> GradedFile | None:
+    return next((file for file in student.files if file.score.items[at].points == points), None)
 
 
 def _better_file(student: StudentRecord, at: int, given: float) -> GradedFile | None:

@@ -60,7 +60,7 @@ class GradesDialog(Dialog):
         self.facts.student_chosen.connect(lambda id_, _: self.show_student(id_))
         self.facts.best_results_toggled.connect(self._toggle_best_results)
         self.work = WorkPage(context)
-        self.work.changed.connect(self.refresh)
+        self.work.changed.connect(self._show_changed_points)
         self.work.left.connect(self.show_tables)
         self.work.moved.connect(self._show_neighbor)
         self._pages = QStackedLayout(self)
@@ -192,6 +192,14 @@ class GradesDialog(Dialog):
             self._pages.setCurrentWidget(self.work)
 
         self.work.load(self.job, self.book, student_id, item, show)
+
+    def _show_changed_points(self) -> None:
+        """Show the new points. If an item has lost its best result, also show the work that counts now."""
+        student_id = self.work.student_id
+        before = self.book.other_sources(student_id)
+        self.refresh()
+        if items := before.keys() - self.book.other_sources(student_id).keys():
+            self.show_student(student_id, min(items))
 
     def _show_neighbor(self, step: int) -> None:
         ids = self.grades.student_ids

@@ -170,11 +170,11 @@ class WorkPage(QWidget):
         then: Callable[[], object],
     ) -> None:
         """Replay a student's work and call ``then``. Show the item with this index."""
-        file, items = job.results.graded_file(_row_of(book, student_id)), job.assignment.items
+        files = job.results.graded_files(book, _row_of(book, student_id))
         works: list[ItemWork] = []
 
         def steps() -> Generator[None, None, None]:
-            for assignment_item in items:
+            for assignment_item, file in zip(job.assignment.items, files, strict=True):
                 works.append(
                     work_on(job.assignment, file, assignment_item.id) if file else ItemWork()
                 )
@@ -197,7 +197,7 @@ class WorkPage(QWidget):
             done=done,
             failed=partial(self._show_error, "The work cannot be shown."),
             failures=(LessonNotFoundError,),
-            progress=lambda: len(works) / len(items),
+            progress=lambda: len(works) / len(files),
         )
 
     def _show_cards(self, job: GradingJob, works: list[ItemWork]) -> None:
@@ -225,7 +225,8 @@ class WorkPage(QWidget):
         self._name.setText(f"{row.name} ({row.student_id})")
         self._name.setToolTip(row.file)
         self._total.setText(f"{total} of {book.possible:g}")
-        facts = [fact.sentence for fact in book.problems if fact.student_id == row.student_id]
+        problems = book.problems_apart_from(book.split_work)
+        facts = [fact.sentence for fact in problems if fact.student_id == row.student_id]
         facts += (split.sentence for split in book.split_work if split.student_id == row.student_id)
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))

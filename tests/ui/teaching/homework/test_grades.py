@@ -145,6 +145,24 @@ def test_best_results_stay_until_they_are_undone(person: Person, split: GradesDi
     assert totals(again) == ["6"]
 
 
+def first_item_has_answer(dialog: GradesDialog) -> bool:
+    labels = dialog.work.cards[0].findChildren(QLabel)
+    return any("Student's answer" in label.text() for label in labels)
+
+
+def test_a_best_result_shows_its_own_work_until_it_is_undone(split: GradesDialog) -> None:
+    split.facts.buttons["1"].click()
+    open_first_student(split)
+    assert first_item_has_answer(split)
+    split.work.cards[0].undoing.click()
+    assert not first_item_has_answer(split)
+
+
+def test_a_students_page_tells_split_work_once(split: GradesDialog) -> None:
+    open_first_student(split)
+    assert len(split.work.facts.text().splitlines()) == 1
+
+
 def test_an_edited_best_result_is_the_teachers_own(person: Person, split: GradesDialog) -> None:
     split.facts.buttons["1"].click()
     open_first_student(split)
