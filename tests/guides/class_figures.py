@@ -31,7 +31,7 @@ ROLES = {
 }
 APPEND_ENTRIES = {
     "term": "the leader's term",
-    "leaderId": "the server to which followers send clients",
+    "leaderId": "the server to which followers redirect clients",
     "prevLogIndex": "the index of the entry before the new ones",
     "prevLogTerm": "the term of that entry",
     "entries": "the new entries; a heartbeat has none",
@@ -49,11 +49,11 @@ REQUEST_VOTE = {
 }
 REQUEST_VOTE_RESPONSE = {
     "term": "the voter's term",
-    "voteGranted": "false if the request's term is stale,\nif another server has this term's vote,\nor if the voter's log is more up-to-date",
+    "voteGranted": "false if the request's term is stale,\nif the voter chose another server in this term,\nor if its own log is more up-to-date\n(compare last terms, and then lengths)",
 }
 GUARANTEES = {
     "Election Safety": "No term has two leaders.",
-    "Leader Append-Only": "While a server leads, it only adds to its own log.",
+    "Leader Append-Only": "While a server leads, its log only grows:\nit replaces and deletes no entry.",
     "Log Matching": "If two logs have the same term at an index,\nthey are equal up to this index.",
     "Leader Completeness": "Once an entry is committed,\nthe leader of each later term has it.",
     "State Machine Safety": "Servers never execute different entries\nat the same index.",
