@@ -27,7 +27,7 @@ LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
 ROLES = {
     "Follower": "responds\nto requests",
     "Candidate": "starts a term,\nand asks for votes",
-    "Leader": "takes commands,\nand copies its log",
+    "Leader": "sends entries\nand heartbeats",
 }
 APPEND_ENTRIES = {
     "term": "the leader's term",
