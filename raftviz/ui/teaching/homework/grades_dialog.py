@@ -285,7 +285,7 @@ def _warnings(book: Gradebook) -> list[str]:
     sentences = []
     settled = (split for split in book.split_work if split.is_taken and not split.gains)
     if skipped := sum(not problem.is_graded for problem in book.problems_apart_from(settled)):
-        sentences.append(f"Not graded: {counted(skipped, 'file')}. See “To check”.")
+        sentences.append(f"Not counted: {counted(skipped, 'file')}. See “To check”.")
     if waiting := sum(bool(row.file) and row.final_total is None for row in book.rows):
         cause = "code was not checked" if book.has_unchecked_code else "an item has no points"
         sentences.append(f"The total is empty for {counted(waiting, 'student')}, because {cause}.")

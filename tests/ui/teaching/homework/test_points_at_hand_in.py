@@ -53,6 +53,14 @@ def test_the_dialog_says_that_one_file_counts(person: Person) -> None:
 
 
 @pytest.mark.long
+def test_the_list_of_items_already_says_that_one_file_counts(person: Person) -> None:
+    shown(person, IdentityDialog).reject()
+    person.window.homework.show_list()
+    labels = shown(person, ItemList).findChildren(QLabel)
+    assert any(ONE_FILE_RULE in label.text() for label in labels)
+
+
+@pytest.mark.long
 def test_another_id_names_the_affected_item_before_saving(person: Person) -> None:
     identify(person, "Ada", "ab21")
     assert all(word in person.question().details for word in ("Quiz", "ab12", "ab21"))
