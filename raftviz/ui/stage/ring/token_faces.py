@@ -29,8 +29,9 @@ _MOST_TILES, _MOST_CHARACTERS = 3, 6
 """Beyond these limits, several entries share one tile."""
 
 _LEAST_TRAVEL = {True: (0, 1.5), False: (1.5, inf)}
-"""For tokens with and without words: how far they must still move, in text sizes, to avoid each expected tally.
+"""For tokens with and without words: how far they must still move, in text sizes, to avoid an expected tally.
 
+The first number is for the likeliest tally, and the second for all others.
 On shorter paths, small tokens could not give way to each other.
 """
 
@@ -149,7 +150,7 @@ def message_look(
             first, last = free_stretch(plan, lane, face.half_w, face.half_h, (*barred, room), area)
             token = Box.around(*lane.at(first), face.half_w, face.half_h)
             is_clear = plan.is_free(token) and not room.touches(token)
-            least = _LEAST_TRAVEL[tokens_have_words(plan)][at] * font if tallies is None else 0
+            least = _LEAST_TRAVEL[tokens_have_words(plan)][at > 0] * font if tallies is None else 0
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch)
@@ -160,9 +161,9 @@ def _expected_tallies(
 ) -> list[Box | None]:
     """Return the room for the tally of the server that counts, and in an election also that of its rival."""
     if min(link) < 0:
-        # In a partition, other servers count, too. The lanes of clients pass the uppermost one.
-        top = min(plan.servers, key=lambda server: plan.servers[server].y)
-        servers = (max(link), top) if plan.sides else (max(link),)
+        # In a partition, other servers count, too. The lanes of clients pass them from the top down.
+        passed = sorted(plan.servers, key=lambda server: plan.servers[server].y)
+        servers = (max(link), *passed) if plan.sides else (max(link),)
         return [tally_room(plan, server, Counted.COPIES) for server in servers]
     ends = link if shape in REQUESTS else link[::-1]
     if what := _ELECTIONS.get(shape):

@@ -9,8 +9,10 @@ from raftviz.core.explain.subject import SentenceSubject, subject_of
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.message_data import TokenTile
 from raftviz.ui.stage.ring.picture import Marks
+from raftviz.ui.stage.ring.tally_places import tally_room
 from tests.core.sim.worlds import played, sent_messages
 from tests.ui.stage.random_runs import every_moment
 from tests.ui.stage.token_check import token_faults
@@ -222,6 +224,17 @@ def test_an_outdated_message_that_ends_at_a_partition_has_no_tag():
 def test_the_message_of_a_client_has_words_in_a_crowd():
     crowd = "cluster 5 seed=1\ntimeout S1\ntimeout S2\ntimeout S5\nrun 6ms"
     assert "x=5" in words_of(shown_after(f"{crowd}\nrequest x=5 to S3"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("width", range(380, 440, 15))
+def test_in_a_partition_a_clients_token_keeps_off_the_tallies_that_it_passes(width):
+    run = played("cluster 5 seed=1\npartition S2 | S4 | S1 S3 S5\nrequest y=6 to S3")
+    shown = picture(run.world, size=(width, 440))
+    (token,), room = shown.tokens, tally_room(shown.plan, 5)
+    points = (token.way.look.lane.at(token.way.place_at(step / 20)) for step in range(21))
+    boxes = [Box.around(*point, token.face.half_w, token.face.half_h) for point in points]
+    assert not any(map(room.touches, boxes))
 
 
 def test_a_leader_that_does_not_wait_for_a_confirmation_does_not_ask_for_one():
