@@ -242,7 +242,8 @@ def test_the_same_answers_give_the_same_screens_and_points(qtbot, tablet, assign
             for move in window_moves(qtbot, person, turns):
                 repeat(tablet, move)
                 pressed.add(move.button)
-            assert sorted(tablet.texts(".summary, .item > *, .rules")) == window_list(person)
+            rules = "\n".join(tablet.texts(".rules, .file-rule"))
+            assert sorted([*tablet.texts(".summary, .item > *"), rules]) == window_list(person)
         points = tuple(state.score.points for state in shown(person, ItemList).states)
         shown(person, ItemList).hand_in.click()
         qtbot.waitUntil(
