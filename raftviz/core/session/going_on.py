@@ -250,10 +250,15 @@ def _commits(copy: acts.Copy, moment: Moment) -> bool:
 def _position(world: World) -> list[object]:
     servers = [host.server for host in world.hosts.values()]
     answered = (client.answered for client in world.clients.values())
-    return [*map(shown_state, servers), *map(_read_confirmations, servers), *answered]
+    return [*map(shown_state, servers), *map(_confirmations, servers), *answered]
 
 
-def _read_confirmations(server: Server) -> list[object]:
-    """Return who has confirmed a leader for each of its waiting reads."""
-    reads = server.role.tasks.reads if isinstance(server.role, Leader) else ()
-    return [known_responses(server, Counted.READ, read.round) for read in reads]
+def _confirmations(server: Server) -> list[object]:
+    """Return who has confirmed a leader's waiting reads, and the uncommitted entries of its term."""
+    if not isinstance(server.role, Leader):
+        return []
+    counts = [(Counted.READ, read.round) for read in server.role.tasks.reads]
+    entries = server.log.slice(server.commit_index + 1, server.log.last_index)
+    own = (entry for entry in entries if entry.term == server.current_term)
+    counts += ((Counted.COPIES, entry.index) for entry in own)
+    return [known_responses(server, *count) for count in counts]

@@ -220,3 +220,10 @@ def test_a_reachable_follower_confirms_a_read_that_gets_no_majority():
     read = 'partition S1 S2; request "get x" to S1 wait'
     detour = ended(f"{COMMITTED}; copy S1 -> S2", read, "reads=index")
     assert [*detour.moment.state.hosts[1].server.role.tasks.confirmed] == [2]
+
+
+def test_a_reachable_follower_confirms_a_copy_that_gets_no_majority():
+    minority = f"{COMMITTED}; copy S1 -> S2; crash S3; crash S4; crash S5"
+    detour = what_if(f"{minority}; request x=2 to S1; cut S2 -> S1; copy S1 -> S2", "heal")
+    detour.go_forward()
+    assert detour.moment.state.hosts[1].server.role.match_index[2] == 2
