@@ -139,9 +139,8 @@ class ClassResults:
         files = [self._counting_file(row)] * len(book.columns)
         for at, name in book.other_sources(row.student_id).items():
             named = (self._with_checks(file) for file in self._files if file.file == name)
-            files[at] = next(
-                file for file in named if file.score.items[at].points == row.points[at]
-            )
+            given = row.points[at] or 0
+            files[at] = min(named, key=lambda file: abs(file.score.items[at].points - given))
         return files
 
     def _counting_file(self, row: GradeRow) -> GradedFile | None:

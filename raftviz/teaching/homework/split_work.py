@@ -1,5 +1,7 @@
 """Find the points that a student loses because the work is split over several files, and only one counts."""
 
+import attrs
+
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.gradebook import (
@@ -27,7 +29,7 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
         if change and not change.is_best_result:
             continue
         given = change.points_of(item.points) if change else 0
-        if change and (source := _file_with_points(student, at, given)):
+        if change and (source := _source_of(student, at, change)):
             sources[at] = source.file
         if is_split and (file := _better_file(student, at, given)):
             best, result = file.score.items[at], "unchecked code"
@@ -71,8 +73,12 @@ def _coverage(file: GradedFile) -> frozenset[tuple[str, tuple[str, ...], int]]:
     )
 
 
-def _file_with_points(student: StudentRecord, at: int, points: float) -> GradedFile | None:
-    return next((file for file in student.files if file.score.items[at].points == points), None)
+def _source_of(student: StudentRecord, at: int, change: PointChange) -> GradedFile | None:
+    """Return the file that has earned a best result, at the item's possible points of that time."""
+    for file in student.files:
+        if attrs.evolve(file.score.items[at], possible=change.possible).points == change.points:
+            return file
+    return None
 
 
 def _better_file(student: StudentRecord, at: int, given: float) -> GradedFile | None:

@@ -89,3 +89,17 @@ def test_undoing_keeps_the_teachers_own_changes(tmp_path):
     before = save_change(path, "week", row, attrs.evolve(OWN, item_id=IDS[1]))
     save_best_results(path, "week", row, gains_of(BROWSER, WINDOW))
     assert remove_best_results(path, "week", row) == before
+
+
+def test_a_best_result_keeps_its_file_when_the_item_gets_more_points():
+    def results_at(points):
+        results = ClassResults(assignment(TEXT.replace("1 point", f"{points} points")))
+        for time_s, marks in enumerate([("++-", ""), ("", "+++")], 1):
+            items = map(item_score, IDS, marks)
+            score = Score(tuple(attrs.evolve(item, possible=points, parts=3) for item in items))
+            results.add(GradedFile(f"file{time_s}", "1", "Ada", score, {}, (), handed_in_s=time_s))
+        return results
+
+    [split], results = results_at(4).gradebook().split_work, results_at(12)
+    book = results.gradebook(changes=split.gains)
+    assert [file.file for file in results.graded_files(book, book.rows[0])] == ["file1", "file2"]
