@@ -38,6 +38,7 @@ SYNONYMS = (
     "lose forget forgetting forgot forgotten; product system software; rely depend used; "
     "crash fail failure die dead kill offline outage; "
     "restart reboot recover return rejoin reconnect; disk durable persist fsync flush save storage; "
+    "during while middle mid midway halfway; "
     "memory volatile ram; background asynchronous async lazily; damage corrupt garbled wrong; "
     "old stale outdated former deposed; previous prev earlier prior older past; new fresh next; "
     "twice duplicate double repeat again; retry resend retransmit repeat; behind lag slow missing; "

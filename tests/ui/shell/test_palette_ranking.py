@@ -72,3 +72,9 @@ def test_a_question_without_an_answer_leaves_no_command_for_enter() -> None:
     with closing(ArticleIndex()) as commands:
         commands.add(map(command_article, COMMANDS))
         assert results("What happens if the leader crashes?", commands) == []
+
+
+@pytest.mark.parametrize("when", ["during a", "in the middle of a", "halfway through a", "mid-"])
+def test_words_for_an_unfinished_action_find_the_same_answer(index, when):
+    first, *_ = results(f"what happens if I crash the leader {when} write", index)
+    assert first.title == "What happens to uncommitted entries when the leader changes?"
