@@ -253,6 +253,11 @@ class Assignment:
         """Whether students can also do the assignment on a web page. See ``page_form.py``."""
         return any(item.is_page for item in self.items)
 
+    @property
+    def file_rule(self) -> str:
+        """The warning for students that only one of their files counts."""
+        return PAGE_FILE_RULE if self.is_page else ONE_FILE_RULE
+
     def item(self, item_id: str) -> AssignmentItem | None:
         """Return the item with this id, or None."""
         return next((item for item in self.items if item.id == item_id), None)

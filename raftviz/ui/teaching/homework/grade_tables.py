@@ -218,7 +218,8 @@ class FactTable(_Table):
         ):
             subject = names.get(problem.student_id) or files[problem.file]
             subject = subject or problem.cause.capitalize()
-            sentence = ("" if problem.is_graded else "Not graded. ") + as_sentence(problem.sentence)
+            start = "" if problem.is_graded else "Not counted. "
+            sentence = start + as_sentence(problem.sentence)
             is_other_file = problem.file not in ("", counting.get(problem.student_id, problem.file))
             if is_other_file and problem.cause is not ProblemCause.DUPLICATE:
                 sentence = f"{files[problem.file]}\n{sentence}"

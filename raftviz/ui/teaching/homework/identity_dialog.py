@@ -8,12 +8,7 @@ from PySide6.QtWidgets import QFormLayout, QLineEdit
 
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
-from raftviz.teaching.homework.assignment import (
-    ONE_FILE_RULE,
-    PAGE_FILE_RULE,
-    Assignment,
-    AssignmentItem,
-)
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
 from raftviz.teaching.homework.submission import SUFFIX, Submission, SubmissionError
 from raftviz.teaching.lessons.progress.student_progress import StudentNameError
@@ -128,7 +123,7 @@ def ask_to_hand_in(
     begun = [state.item for state in states if state.item.is_personal_test and state.score.answers]
     if begun:
         about += f" Your answers in tests and rounds count only with the student id “{old_id}”."
-    about += f"\n\n{PAGE_FILE_RULE if assignment.is_page else ONE_FILE_RULE}"
+    about += f"\n\n{assignment.file_rule}"
 
     def check() -> None:
         new_id = store.student_id()

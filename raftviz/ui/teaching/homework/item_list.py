@@ -6,13 +6,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from raftviz.teaching.homework.assignment import (
-    ONE_FILE_RULE,
-    PAGE_FILE_RULE,
-    PAGE_RULES,
-    Assignment,
-    AssignmentItem,
-)
+from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import WrappingButton, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
@@ -71,12 +65,12 @@ class ItemList(ScrollingDialog):
         self.hand_in.setProperty("primary", "true")
         who = " ".join(filter(None, (store.student, store.student_id())))
         self.summary = text_label(f"{who}: {summary(states)}" if who else summary(states))
-        rules = (PAGE_RULES, PAGE_FILE_RULE) if assignment.is_page else (_RULES, ONE_FILE_RULE)
+        rules = PAGE_RULES if assignment.is_page else _RULES
         self.fill(
             text_label(assignment.title, scale=1.3, bold=True),
             self.summary,
             grid,
-            text_label("\n".join(rules), tone="muted"),
+            text_label(f"{rules}\n{assignment.file_rule}", tone="muted"),
             *([text_label(store.problem, tone="broken")] if store.problem else []),
             None,
             foot=(None, push_button("Close", self.reject), self.hand_in),
