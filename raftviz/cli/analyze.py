@@ -96,6 +96,9 @@ def _lines(answers: PositionAnswers, moment: Moment | None) -> Iterator[str]:
     if remarks := reading_remarks(answers.position):
         yield remarks + "\n"
     yield f"Can these logs occur? {answer_text.origin_word(answers.origin)}\n  {answers.origin.reason}\n"
+    if answers.has_unclear_size:
+        yield "Who can win the next election? Unknown.\n\nAll entries: unknown"
+        return
     yield f"Who can win the next election? {answer_text.winners_text(answers)}"
     for candidacy in answers.candidacies:
         yield f"  {answer_text.candidacy_text(candidacy)}"

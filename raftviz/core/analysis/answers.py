@@ -21,6 +21,7 @@ from raftviz.core.analysis.objections import broken_shapes, wrong_leaders
 from raftviz.core.analysis.origin import can_occur
 from raftviz.core.analysis.position import Position, Terms, entries_in, is_majority
 from raftviz.core.analysis.reigns import Possibility
+from raftviz.core.analysis.stated_size import size_conflict
 from raftviz.core.sim.actions.moves import Appoint
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import Acted
@@ -142,6 +143,7 @@ class PositionAnswers:
     """The answers about a position, whose logs lack their first ``skipped`` entries.
 
     If rules or members change, raftviz knows no fates, and ``limitation`` says why.
+    If a typed text ``has_unclear_size``, the winners are unknown too.
     """
 
     position: Position
@@ -151,6 +153,7 @@ class PositionAnswers:
     fates: tuple[EntryFate, ...]
     skipped: int = 0
     limitation: str = ""
+    has_unclear_size: bool = False
 
     @property
     def knows_only_elections(self) -> bool:
@@ -182,6 +185,7 @@ class PositionAnswers:
 
     def as_json(self) -> dict[str, Any]:
         """Return the answers for programs. None means unknown."""
+        winners = [standard_name(found.server) for found in self.candidacies if found.can_win]
         return {
             "position": {
                 "first_index": self.skipped + self.position.assumed + 1,
@@ -189,7 +193,7 @@ class PositionAnswers:
             },
             "can_occur": self.origin.is_possible,
             "reason": str(self.origin.reason),
-            "can_win": [standard_name(found.server) for found in self.candidacies if found.can_win],
+            "can_win": None if self.has_unclear_size else winners,
             "entries": [
                 {
                     "index": fate.index,
@@ -210,6 +214,8 @@ def answers_about(
         max_term = min(max_term, position.highest_term)
     if max_term != NEVER:
         position = attrs.evolve(position, highest_term=max_term)
+    if conflict := size_conflict(position):
+        return (yield from _answers_for_any_size(position, conflict))
     origin = yield from can_occur(position, max_term)
     if origin.lacks_votes:
         assumption = WHOLE_CLUSTER.format(count=len(position.logs))
@@ -226,6 +232,23 @@ def answers_about(
     rules = ElectionRules(settings.cluster)
     elections = _elections(partial(_candidacies, servers, rules, position.leaders), position.down)
     return PositionAnswers(position, origin, *elections, fates)
+
+
+def _answers_for_any_size(
+    position: Position, conflict: str
+) -> Generator[None, None, PositionAnswers]:
+    """Leave all answers unknown, except that some logs cannot occur in any cluster."""
+    origin = unknown = Possibility(None, conflict)
+    if any(broken_shapes(logs_alone := Position(position.logs))):
+        origin = yield from can_occur(logs_alone)
+        origin = attrs.evolve(origin, reason=paragraph(origin.reason, conflict))
+    fates = tuple(
+        EntryFate(entry, len(entry), unknown, unknown)
+        for entry in sorted(entries_in(position.logs.values()), key=len)
+        if len(entry) > position.assumed
+    )
+    restarts = RestartChances((), (), (), frozenset())
+    return PositionAnswers(position, origin, (), restarts, fates, has_unclear_size=True)
 
 
 def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:

@@ -14,6 +14,9 @@ QUESTIONS = ("can these logs occur?", "who can win?", "what can be lost?")
 
 def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
     """Return the short answers to the ``QUESTIONS``."""
+    origin = answer_text.origin_word(answers.origin).removesuffix(".")
+    if answers.has_unclear_size:
+        return origin, "Unknown", "Unknown"
     groups = [*answer_text.fate_groups(answers, moment)]
     losses = [answer_text.group_name(group) for group in groups if group[0].lost.is_possible]
     if any(group[0].lost.is_possible is None for group in groups):
@@ -23,7 +26,7 @@ def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
         f"S{server}, once it {answers.restarts.verb(server)}" for server in answers.restarts.alone
     ]
     return (
-        answer_text.origin_word(answers.origin).removesuffix("."),
+        origin,
         "\n".join(winners),
         "\n".join(losses) or ("Unknown" if answers.knows_only_elections else "Nothing"),
     )
@@ -66,10 +69,16 @@ def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
     if remarks := reading_remarks(position):
         yield _item("", remarks)
     reason = origin.reason
-    if origin.is_possible is False:
+    if origin.is_possible is False and not answers.has_unclear_size:
         reason = paragraph(reason, "Moves and the answers below take these logs as given.")
     links = [("origin:0", "Show me")] if origin.reigns else []
     yield _item(f"Can these logs occur? {answer_text.origin_word(origin)}", reason, *links)
+    if not answers.has_unclear_size:
+        yield from _future_paragraphs(answers, moment)
+
+
+def _future_paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
+    position = answers.position
     yield _item("Who can win the next election?", answer_text.winners_text(answers))
     for alike in answer_text.candidacy_groups(answers):
         yield _item("", answer_text.candidacy_text(*alike), *_candidacy_links(alike))

@@ -17,6 +17,7 @@ from raftviz.core.analysis.answers import (
 )
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.demonstration import DemonstrationError
+from raftviz.core.analysis.stated_size import size_conflict
 from raftviz.core.explain.answer_text import fate_text
 from raftviz.core.explain.majorities.elections import defeat_argument
 from raftviz.core.reference.panel_titles import PanelId
@@ -206,7 +207,9 @@ class Answers(QWidget):
                     self._solver.begin_now(self._solving(moment))
 
     def _solving(self, moment: Moment) -> Generator[None, None, None]:
-        typed = None if moment.variants else self.editor.typed
+        typed = self.editor.typed
+        if typed and moment.variants and not size_conflict(typed):
+            typed = None
         self.found = yield from (answers_about(typed) if typed else possible_answers_at(moment))
 
     def _end(self, error: Exception | None) -> None:

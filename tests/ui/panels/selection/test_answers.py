@@ -56,6 +56,11 @@ def test_a_search_that_needs_several_slices_shows_its_answers_later(person, qtbo
     qtbot.waitUntil(lambda: verdicts(person)[:1] == ["No"])
 
 
+def test_a_text_that_suggests_more_servers_gets_no_verdict(person):
+    paste(person, "S1: 1 2 (leader)\nmatchIndex: [1, 0]")
+    assert (verdicts(person), notes(person)) == (["Unknown"] * 3, [None])
+
+
 def test_the_text_stays_as_it_is_typed(person):
     paste(person, "1 1|1|")
     assert panel(person).editor.text.toPlainText() == "1 1|1|"
