@@ -13,11 +13,10 @@ from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
 
 def given_position(source: str | Path, down: Iterable[str]) -> Position:
     """Return the position in a text or a file, in which more servers are down. Raises ScriptError or OSError."""
-    is_file = isinstance(source, Path)
     text = (
-        decode_text(read_start(Path(source), MAX_SIZE + 1), kind="position")
-        if is_file
-        else str(source)
+        decode_text(read_start(source, MAX_SIZE + 1), kind="position", path=source)
+        if isinstance(source, Path)
+        else source
     )
     position = read_position(text)
     named = {*servers_named(" ".join(down), position)}

@@ -1,7 +1,7 @@
 """Read text files in the encodings in which text editors and other programs save them.
 
 The encodings are UTF-8, UTF-16 and Windows-1252, which Windows calls ANSI. raftviz itself writes only
-UTF-8.
+UTF-8. Windows-1252 is always a guess, so the code that reads a file passes its path for a warning.
 """
 
 import codecs
@@ -11,9 +11,16 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
+from raftviz.system.file_warnings import warn_about_file
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_rules import without_control_characters
 
 NOT_TEXT = "it contains data that is not text"
+
+GUESSED_ENCODING = (
+    "{name} is not saved as UTF-8, so raftviz assumes Windows-1252 and reads “{word}” in line {line}. "
+    "If this is wrong, save the file with the encoding UTF-8."
+)
 
 MAX_SIZE = 1 << 22
 """The maximum size of a ``.raft`` file, in bytes."""
@@ -49,10 +56,13 @@ def encoding_of(start: bytes) -> str:
     return "utf-16-be" if start[0] == 0 else "utf-16-le"
 
 
-def decode_text(data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario") -> str:
+def decode_text(
+    data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario", path: Path | None = None
+) -> str:
     """Decode the content of a file. Raises ScriptError if the file is too large or not text.
 
     ``kind`` is the word that the error message uses for the expected file, such as “scenario”.
+    With a ``path``, warn if the encoding is a guess.
     """
     if len(data) > max_size:
         raise ScriptError(f"the file is too large for a {kind}: the maximum is {max_size:,} bytes")
@@ -68,6 +78,8 @@ def decode_text(data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario") -
         if not text:
             message = "the encoding of this line is unknown. Save the file with the encoding UTF-8."
             raise ScriptError(message, line, 1) from error
+        if path is not None:
+            warn_if_guessed(data, path)
     if "\0" in text:
         message = f"this file is not a {kind}: {NOT_TEXT}"
         raise ScriptError(message, line, 1)
@@ -83,11 +95,35 @@ def decode_ansi(data: bytes) -> str:
     return "" if _OTHER_CODE_PAGE.search(text) else text
 
 
+def warn_if_guessed(data: bytes, path: Path, first_line: int = 1) -> bool:
+    """If these lines of a file are read as Windows-1252, tell the user and return True."""
+    if data.isascii():
+        return False
+    try:
+        data.decode(encoding_of(data))
+    except UnicodeDecodeError:
+        text = "" if _NOT_TEXT.search(data) else decode_ansi(data)
+        if word := re.search(r"\w{0,20}[^\0-\x7f]{1,20}\w{0,20}", text):
+            line = first_line + len(re.findall(r"\r\n?|\n", text[: word.start()]))
+            warning = GUESSED_ENCODING.format(name=path.name, word=word[0], line=line)
+            warn_about_file(without_control_characters(warning))
+            return True
+    return False
+
+
 def encoded_lines(path: Path, longest: int) -> Iterator[bytes]:
     """Yield the lines of a large text file in UTF-8. If a line is longer than ``longest``, split it.
 
     The caller decodes the lines, because a line can contain other bytes than valid UTF-8.
     """
+    has_warned = False
+    for number, line in enumerate(_lines(path, longest), 1):
+        if not has_warned and len(line) <= longest:  # A split line can end inside a character.
+            has_warned = warn_if_guessed(line, path, number)
+        yield line
+
+
+def _lines(path: Path, longest: int) -> Iterator[bytes]:
     with path.open("rb") as file:
         start = file.peek(1)
         encoding = encoding_of(start)
