@@ -1,5 +1,6 @@
 """``raftviz variants``: list and describe the bugs that can be enabled in the algorithm."""
 
+from collections.abc import Iterator
 from typing import Any
 
 import click
@@ -7,6 +8,7 @@ import click
 from raftviz.cli.option_types import json_option, variant_name
 from raftviz.cli.output import exit_on, print_json
 from raftviz.raft.variants import CONDITION_RULES, VARIANTS, Variant, typed_variant
+from raftviz.raft.variants.alternatives import ALTERNATIVES
 
 # Import the descriptions of the bugs only when this command runs, because the import takes time.
 # ruff: noqa: PLC0415
@@ -14,8 +16,14 @@ from raftviz.raft.variants import CONDITION_RULES, VARIANTS, Variant, typed_vari
 
 @click.command()
 @click.argument("name", required=False)
+@click.option(
+    "--all",
+    "lists_all",
+    is_flag=True,
+    help="Also list the other named changes of rules, some of which are safe.",
+)
 @json_option
-def variants(name: str | None, *, json_wanted: bool) -> None:
+def variants(name: str | None, *, lists_all: bool, json_wanted: bool) -> None:
     """List the bugs that you can enable in the Raft algorithm, or describe one of them.
 
     NAME is the name of a bug, or any other change that the command “verdict”
@@ -23,9 +31,8 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
     command “run”.
     """
     from raftviz.core.reference.source_code import SourceMissingError
-    from raftviz.core.reference.variant_pages import falls_words, groups
 
-    chosen = [*VARIANTS.values()]
+    chosen = [*(VARIANTS | ALTERNATIVES if lists_all else VARIANTS).values()]
     if name is not None:
         with exit_on(ValueError):
             chosen = [typed_variant(variant_name(name))]
@@ -35,11 +42,22 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
         elif name is not None:
             click.echo(_page_text(chosen[0]))
         else:
-            for title, members in groups().items():
-                click.echo(f"{title}:")
-                for variant in members:
-                    words = f"{variant.title} (violates {falls_words(variant)})"
-                    click.echo(f"  {variant.name:24} {words}")
+            click.echo("\n".join(_list_lines(lists_all=lists_all)))
+
+
+def _list_lines(*, lists_all: bool) -> Iterator[str]:
+    from raftviz.core.reference.variant_pages import falls_words, groups
+
+    for title, members in groups().items():
+        yield f"{title}:"
+        for variant in members:
+            yield f"  {variant.name:24} {variant.title} (violates {falls_words(variant)})"
+    if lists_all:
+        yield "Other changes of rules, some of which are safe:"
+        for variant in ALTERNATIVES.values():
+            yield f"  {variant.name:24} {variant.title}"
+    else:
+        yield f"\nTo also list the {len(ALTERNATIVES)} other named changes of rules, add the option --all."
 
 
 def _as_json(variant: Variant) -> dict[str, Any]:

@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.core.reference.catalogue import CHANGES
 from raftviz.raft.variants import VARIANTS
+from raftviz.raft.variants.alternatives import ALTERNATIVES
 from tests.cli.command_line import raftviz
 
 
@@ -15,6 +16,20 @@ def test_the_list_contains_the_name_and_title_of_every_variant() -> None:
     for variant in VARIANTS.values():
         assert variant.name in output
         assert variant.title in output
+
+
+def test_the_list_mentions_the_option_for_all_changes() -> None:
+    assert "--all" in raftviz("variants").output
+
+
+def test_an_option_lists_all_named_changes() -> None:
+    assert {*VARIANTS, *ALTERNATIVES} <= {*raftviz("variants", "--all").output.split()}
+
+
+@pytest.mark.slow
+def test_an_option_lists_all_named_changes_as_json() -> None:
+    rows = json.loads(raftviz("variants", "--all", "--json").output)
+    assert [row["name"] for row in rows] == [*VARIANTS, *ALTERNATIVES]
 
 
 def test_the_details_of_a_variant_show_the_correct_and_the_wrong_function() -> None:
