@@ -27,6 +27,7 @@ from shiboken6 import Shiboken
 from raftviz.resources import DATA_VARIABLE, asset_path
 from raftviz.system import process_context
 from raftviz.system.platforms import IS_WINDOWS
+from raftviz.system.platforms.letter_case import use_english_letter_case
 from raftviz.ui.qapplication import prepare_fonts
 from tests.course import shipped_course, use_sample_course
 from tests.virtual_screens import virtual_screens
@@ -131,6 +132,7 @@ def started_qt(request: pytest.FixtureRequest) -> None:
     """Start Qt with two virtual screens, before a tested command can start it with one."""
     with virtual_screens():
         request.getfixturevalue("qapp")
+    use_english_letter_case()
 
 
 @pytest.fixture(scope="session")

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.resources import asset_path
 from raftviz.system.platforms import desktop
+from raftviz.system.platforms.letter_case import use_english_letter_case
 
 _SCREENLESS = ("offscreen", "minimal", "vnc")
 
@@ -67,6 +68,7 @@ def application(*, screen: bool) -> QApplication:
         return existing
     prepare_fonts()
     made = QApplication(["raftviz"])
+    use_english_letter_case()
     if not screen and not QFontMetrics(made.font()).inFont("a"):
         raise desktop.NoFontError
     made.setApplicationName("raftviz")
