@@ -36,9 +36,11 @@ def atomic_file(path: Path, *, is_private: bool = False) -> Iterator[BinaryIO]:
     target = Path(os.path.realpath(path))
     check_replaceable(target)
     temporary = temporary_beside(target)
+    # Until the temporary file has the permissions of the old file, other users must not open it.
+    mode = 0o600 if is_private or target.exists() else 0o666
     try:
         flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | BINARY
-        with os.fdopen(os.open(temporary, flags, 0o600 if is_private else 0o666), "wb") as file:
+        with os.fdopen(os.open(temporary, flags, mode), "wb") as file:
             yield file
             file.flush()
             copy_access(target, file.fileno())

@@ -11,8 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.system.atomic_write import temporary_beside, write_atomically
+from raftviz.system.atomic_write import atomic_file, temporary_beside, write_atomically
 from raftviz.system.platforms import files
+
+ACCESS_LIST = "system.posix_acl_access"
+DEFAULT_LIST = "system.posix_acl_default"
 
 
 @pytest.fixture
@@ -220,6 +223,18 @@ def test_on_macos_the_data_also_leaves_the_cache_of_the_disk(
     assert calls == ([51] if is_supported else [51, "fsync"]) * file_and_folder
 
 
+def allow_other_group(path: Path, attribute: str) -> bytes:
+    """Store an access control list in an attribute of a file or folder, and return the list."""
+    # The entries are for the owner, the group, the group 5678, the mask and all others.
+    entries = (1, 6, -1), (4, 0, -1), (8, 6, 5678), (16, 6, -1), (32, 0, -1)
+    rights = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+    try:
+        os.setxattr(path, attribute, rights)
+    except (OSError, AttributeError):
+        pytest.skip("needs the access control lists of Linux")
+    return rights
+
+
 @pytest.mark.posix("needs owners and groups")
 class TestAccess:
     @pytest.fixture
@@ -247,12 +262,23 @@ class TestAccess:
         assert (foreign.read_bytes(), foreign.stat().st_gid) == (b"new", 5678)
 
     def test_the_access_control_list_stays(self, old: Path) -> None:
-        # The entries are for the owner, the group, the group 5678, the mask and all others.
-        entries = (1, 6, -1), (4, 0, -1), (8, 6, 5678), (16, 6, -1), (32, 0, -1)
-        rights = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
-        try:
-            os.setxattr(old, "system.posix_acl_access", rights)
-        except (OSError, AttributeError):
-            pytest.skip("needs the access control lists of Linux")
+        rights = allow_other_group(old, ACCESS_LIST)
         write_atomically(old, b"new")
-        assert os.getxattr(old, "system.posix_acl_access") == rights
+        assert os.getxattr(old, ACCESS_LIST) == rights
+
+    def test_an_old_file_does_not_inherit_the_list_of_its_folder(self, old: Path) -> None:
+        old.chmod(0o640)
+        allow_other_group(old.parent, DEFAULT_LIST)
+        write_atomically(old, b"new")
+        assert ACCESS_LIST not in os.listxattr(old)
+        assert stat.S_IMODE(old.stat().st_mode) == 0o640
+
+    def test_a_new_file_inherits_the_list_of_its_folder(self, tmp_path: Path) -> None:
+        rights = allow_other_group(tmp_path, DEFAULT_LIST)
+        write_atomically(tmp_path / "new.raft", b"new")
+        assert os.getxattr(tmp_path / "new.raft", ACCESS_LIST) == rights
+
+    def test_other_users_cannot_read_a_private_file_while_it_is_saved(self, old: Path) -> None:
+        old.chmod(0o600)
+        with atomic_file(old) as file:
+            assert stat.S_IMODE(os.fstat(file.fileno()).st_mode) == 0o600

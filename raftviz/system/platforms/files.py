@@ -74,10 +74,13 @@ def copy_access(old: Path, file: int) -> None:
         # Each member of a group can choose this group, but only an administrator can choose the owner.
         with contextlib.suppress(OSError):
             os.fchown(file, -1, status.st_gid)
-        os.fchmod(file, stat.S_IMODE(status.st_mode))
         if sys.platform == "linux":
+            # A new file inherits the default list of its folder, which can allow more than the old file did.
+            with contextlib.suppress(OSError):
+                os.removexattr(file, _ACCESS_LIST)
             with contextlib.suppress(OSError):
                 os.setxattr(file, _ACCESS_LIST, os.getxattr(old, _ACCESS_LIST))
+        os.fchmod(file, stat.S_IMODE(status.st_mode))
         with contextlib.suppress(OSError):
             os.fchown(file, status.st_uid, -1)
 
