@@ -830,6 +830,27 @@ def test_the_settings_of_the_real_pip_cannot_skip_packages(
     assert (tmp_path / "packages" / "second-1.dist-info").is_dir()
 
 
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("variable", "line"),
+    [("PIP_QUIET", ""), ("PIP_SITE", ""), (None, "quiet = 3"), (None, "user = true")],
+)
+def test_no_setting_of_the_real_pip_hides_the_advice_on_settings(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, variable: str | None, line: str
+) -> None:
+    pytest.importorskip("pip")
+    (tmp_path / ".venv").mkdir()
+    (tmp_path / "pip.conf").write_text(f"[global]\nrequire-hashes = true\n{line}\n")
+    monkeypatch.setenv("PIP_CONFIG_FILE", str(tmp_path / "pip.conf"))
+    if variable:
+        monkeypatch.setenv(variable, "1")
+    monkeypatch.setattr(steps, "venv_python", lambda _: Path(sys.executable))
+
+    # The installation fails at once, because the folder contains no project.
+    with steps.alone(tmp_path) as lock, pytest.raises(Refused, match="“require-hashes”"):
+        steps.install_project(tmp_path, Goal.TEST, lock)
+
+
 @pytest.mark.slow
 def test_a_failure_names_only_the_settings_that_can_have_caused_it(start: Start) -> None:
     listed = "install.require-hashes='true'\n:env:.no-index='1'\nglobal.proxy='secret'"

@@ -45,7 +45,10 @@ _HIDDEN_FROM_PIP = frozenset(
 )
 # These variables override the file pip.conf. Unlike options, they also reach the second pip, which installs
 # the tools that build raftviz. ``no-dependencies`` and ``no-deps`` are two names of one setting.
-_SET_FOR_PIP = {"PIP_NO_DEPENDENCIES": "0", "PIP_DRY_RUN": "0"}
+# A quiet pip would print neither its progress, nor the cause of a failure, nor its settings.
+_SET_FOR_PIP = {"PIP_NO_DEPENDENCIES": "0", "PIP_DRY_RUN": "0", "PIP_QUIET": "0"}
+# If one of these settings is enabled, ``pip config list`` reads only one of the files with settings.
+_ALL_SETTINGS_FILES = {"PIP_USER": "0", "PIP_SITE": "0", "PIP_GLOBAL": "0"}
 
 
 def install_packages(packages: Sequence[str]) -> None:
@@ -129,7 +132,9 @@ def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
     log = venv / "set-up.log"
     if _run_pip([*pip, "install", *options], log, site_packages(clone), lock) != 0:
         output = log.read_text(encoding="utf-8", errors="replace")
-        settings = _run([*pip, "config", "list"], env=pip_environment()).stdout
+        settings = _run(
+            [*pip, "config", "list"], env=pip_environment() | _ALL_SETTINGS_FILES
+        ).stdout
         failure = failure_message(
             "Cannot install the packages that raftviz needs", output, settings
         )
