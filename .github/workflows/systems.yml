@@ -25,12 +25,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The version of raftviz counts all commits.
           persist-credentials: false
 
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.11" # mypy checks the code for the oldest supported version.
 
@@ -58,12 +58,12 @@ jobs:
           apt-get install --yes --no-install-recommends bzip2 ca-certificates git python3-venv
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
 
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The version of raftviz counts all commits.
           persist-credentials: false
 
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
 
@@ -96,16 +96,16 @@ jobs:
           mkdir /opt/tools
           echo AGENT_TOOLSDIRECTORY=/opt/tools >>"$GITHUB_ENV"
 
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The version of raftviz counts all commits.
           persist-credentials: false
 
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.14"
 
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         if: matrix.task == 'test'
         with:
           go-version: stable
@@ -136,7 +136,7 @@ jobs:
           python3 -m app build
           python3 -m app check
 
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: matrix.task == 'build'
         with:
           name: raftviz-${{ runner.os }}-${{ runner.arch }}
@@ -155,7 +155,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: raftviz-*
           path: dist
