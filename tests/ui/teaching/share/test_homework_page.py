@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from raftviz.ui.teaching.share.page_html import cover_html
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.teaching.lessons.sample_ideas import CURE
@@ -181,3 +182,7 @@ class TestDecision:
 
     def test_notes_for_teachers_are_omitted(self, tmp_path):
         assert "Let the students" not in str(parts_of(tmp_path, self.ITEM))
+
+
+def test_homework_for_the_window_says_how_to_get_raftviz() -> None:
+    assert b'id="getting-raftviz"' in cover_html("Week 3", {})
