@@ -30,6 +30,7 @@ from raftviz.teaching.homework.item_versions import AssignmentVersion, is_same_t
 from raftviz.teaching.homework.roster import Roster, id_key
 from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
+from raftviz.teaching.homework.second_tries import second_tries
 from raftviz.teaching.homework.split_work import is_superseded, split_work
 from raftviz.teaching.homework.student_record import (
     StudentRecord,
@@ -108,6 +109,7 @@ class ClassResults:
         for student in students:
             problems += choose_file(student, choice)
             problems += student_facts(student, has_roster=roster is not None)
+            problems += second_tries(self._assignment, student)
         students.sort(key=lambda record: (alphabetical(record.name), alphabetical(record.id)))
         problems += self._assign_changes(students, index, changes)
         problems += [*self._outdated_items(students), *self._identical_work(students)]
@@ -178,14 +180,15 @@ class ClassResults:
                     f"“{item.title if item else change.item_id}” is not used, because {reason}"
                 )
                 facts.append(problem("", ProblemCause.CHANGED_POINTS, words, is_graded=True))
-        for item in self._assignment.items:
+        for at, item in enumerate(self._assignment.items):
             for student in students:
                 if (
                     point_change := student.changes.get(item.id)
                 ) and point_change.possible != item.points:
+                    points = point_change.points_of(item.points, student.scores(at))
                     words = (
                         f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points in "
-                        f"“{item.title}”. This now counts as {point_change.points_of(item.points):g} of {item.points:g}"
+                        f"“{item.title}”. This now counts as {points:g} of {item.points:g}"
                     )
                     facts.append(student.fact(ProblemCause.CHANGED_POINTS, words))
         return facts
@@ -286,8 +289,8 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
     # A student without a file has no grade, until the teacher gives points for an item.
     computed = item_points(file) if student.files or any(changes) else (None,) * len(columns)
     points = tuple(
-        change.points_of(column.possible) if change else own
-        for column, change, own in zip(columns, changes, computed, strict=True)
+        change.points_of(columns[at].possible, student.scores(at)) if change else computed[at]
+        for at, change in enumerate(changes)
     )
     return GradeRow(
         student.id,

@@ -122,9 +122,21 @@ class PointChange:
         """Whether the points come from another file of the student. Such a change never lowers a result."""
         return self.remark == BEST_RESULT
 
-    def points_of(self, possible: float) -> float:
-        """Return the same share of the points that the item has now."""
-        return round(self.points * possible / self.possible, 2) if self.possible else 0
+    def points_of(self, possible: float, scores: Iterable[ItemScore]) -> float:
+        """Return the same share of the points that the item has now.
+
+        A best result is stored rounded. The student's ``scores`` in this item tell how many parts the item
+        has, and so restore the exact share: with three parts, 1.33 of 4 points are one third.
+        """
+        if not self.possible:
+            return 0
+        if self.is_best_result:
+            for score in scores:
+                correct_parts = round(score.parts * self.points / self.possible)
+                earned = attrs.evolve(score, possible=self.possible, correct_parts=correct_parts)
+                if earned.points == self.points:
+                    return attrs.evolve(earned, possible=possible).points
+        return round(self.points * possible / self.possible, 2)
 
 
 @attrs.frozen
@@ -220,6 +232,7 @@ class ProblemCause(StrEnum):
     MISSING = "missing"
     LATE = "late"
     IDENTICAL = "identical"
+    SECOND_TRY = "second try"
     CHANGED_ITEM = "changed item"
     CHANGED_POINTS = "changed points"
     ROSTER = "roster"

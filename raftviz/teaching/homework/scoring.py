@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 
 _CACHED_ITEMS = 32
 
-_WRONG_IN_TEST = "a wrong answer (each student has other answers)"
+WRONG_IN_TEST = "a wrong answer (each student has other answers)"
 
 
 def score(
@@ -153,7 +153,7 @@ def _answer_result(
             misconception = misconception or f"The student should repeat the lesson “{topic}”."
         if item.source is None:  # Only the topic of a question is the same for all students.
             text = f"{item.question_noun.capitalize()} {_number_in(question.id)}, about “{topic}”"
-            words = _WRONG_IN_TEST if words and not is_right else words
+            words = WRONG_IN_TEST if words and not is_right else words
     return AnswerResult(question.id, text, words, is_right, misconception)
 
 

@@ -12,9 +12,10 @@ from raftviz.teaching.homework.gradebook import (
     SplitWork,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
-from raftviz.teaching.homework.roster_matching import upload_of
+from raftviz.teaching.homework.second_tries import differing_answers
 from raftviz.teaching.homework.student_record import StudentRecord
-from raftviz.teaching.homework.submission_files import distinct_names
+
+OTHER_ANSWERS = ", which has different first answers"
 
 
 def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | None:
@@ -28,7 +29,7 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
         change = student.changes.get(item.id)
         if change and not change.is_best_result:
             continue
-        given = change.points_of(item.points) if change else 0
+        given = change.points_of(item.points, student.scores(at)) if change else 0
         if change and (source := _source_of(student, at, change)):
             sources[at] = source.file
         if is_split and (file := _better_file(student, at, given)):
@@ -37,14 +38,17 @@ def split_work(assignment: Assignment, student: StudentRecord) -> SplitWork | No
                 result = f"{best.points:g} of {item.points:g}"
                 gain = student.id, item.id, best.points, item.points, BEST_RESULT, student.name
                 gains.append(PointChange(*gain))
-            missing.append(f"“{item.title}” has {result} in {_file_text(student, file)}")
+            place = student.file_label(file)
+            if differing_answers(assignment, at, (student.files[0], file)):
+                place += OTHER_ANSWERS
+            missing.append(f"“{item.title}” has {result} in {place}")
         elif change:
             taken.append(f"“{item.title}” has {given:g} of {item.points:g} from another file")
     if not (missing or taken):
         return None
     start = "you gave each item its best result"
     if missing:
-        counting = _file_text(student, student.files[0])
+        counting = student.file_label(student.files[0])
         start = f"the student's {len(student.files)} files cover different work, but only {counting} counts"
     sentence = without_control_characters(". ".join((start, *missing, *taken)))
     return SplitWork(student.id, sentence, tuple(gains), is_taken=bool(taken), sources=sources)
@@ -57,7 +61,7 @@ def is_superseded(student: StudentRecord, at: int, change: PointChange) -> bool:
     own = student.files[0].score.items[at]
     if (earlier := student.changes.get(own.item_id)) and not earlier.is_best_result:
         return True
-    return not _improves(own, change.points_of(own.possible))
+    return not _improves(own, change.points_of(own.possible, student.scores(at)))
 
 
 def _coverage(file: GradedFile) -> frozenset[tuple[str, tuple[str, ...], int]]:
@@ -100,9 +104,3 @@ def _improves(own: ItemScore, points: float) -> bool:
     if not own.is_checked and own.effort is not Effort.NONE:
         return points == own.possible
     return points > own.points
-
-
-def _file_text(student: StudentRecord, file: GradedFile) -> str:
-    name = distinct_names(other.file for other in student.files)[file.file]
-    author = "" if file.name == student.name else f" of {file.name}"
-    return name + author + (" (late)" if upload_of(file.file).is_late else "")

@@ -14,6 +14,7 @@ import attrs
 from raftviz.teaching.homework.gradebook import (
     FileChoice,
     FileProblem,
+    ItemScore,
     PointChange,
     ProblemCause,
 )
@@ -38,6 +39,16 @@ class StudentRecord:
     def label(self) -> str:
         """The name and the id, for messages."""
         return f"{self.name} ({self.id})"
+
+    def file_label(self, file: GradedFile) -> str:
+        """Return the name of one of the student's files, for messages."""
+        name = distinct_names(other.file for other in self.files)[file.file]
+        author = "" if file.name == self.name else f" of {file.name}"
+        return name + author + (" (late)" if upload_of(file.file).is_late else "")
+
+    def scores(self, at: int) -> list[ItemScore]:
+        """Return the result of each file for the item with this index."""
+        return [file.score.items[at] for file in self.files]
 
     def fact(self, cause: ProblemCause, sentence: str) -> FileProblem:
         """Return a fact about the student and the file that counts."""

@@ -81,14 +81,18 @@ def test_of_two_files_of_a_student_the_better_one_counts(tmp_path, prefix):
     hand_in(tmp_path, submission("A1", evidence=work(0)), prefix)
     book = grade(tmp_path)
     assert [row.total for row in book.rows] == [6]
-    assert causes(book) == [(ProblemCause.DUPLICATE, False), (ProblemCause.DUPLICATE, True)]
+    assert causes(book) == [
+        (ProblemCause.DUPLICATE, False),
+        (ProblemCause.DUPLICATE, True),
+        *[(ProblemCause.SECOND_TRY, True)] * len(book.questions),
+    ]
     assert {question.asked for question in book.questions} == {1}
 
 
 def test_the_facts_about_two_files_of_a_student_name_these_files(tmp_path):
     hand_in(tmp_path, submission("a1"))
     hand_in(tmp_path, submission("A1", evidence=work(0)), "z")
-    problems = grade(tmp_path).problems
+    problems = [fact for fact in grade(tmp_path).problems if fact.cause is ProblemCause.DUPLICATE]
     assert [f"{Path(fact.file).name} of" in fact.sentence for fact in problems] == [True, True]
 
 

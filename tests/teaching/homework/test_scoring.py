@@ -156,7 +156,7 @@ def test_a_personal_test_names_the_topic_and_hides_which_wrong_answer_was_given(
     assert "7" in result.question
     assert "some-topic" in result.question
     assert bool(result.misconception) is has_advice
-    assert (result.answer == scoring._WRONG_IN_TEST) is has_advice
+    assert (result.answer == scoring.WRONG_IN_TEST) is has_advice
 
 
 def test_code_does_not_run_without_agreement(monkeypatch, tmp_path):

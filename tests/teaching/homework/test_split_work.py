@@ -18,6 +18,7 @@ from raftviz.teaching.homework.gradebook import (
     Score,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
+from raftviz.teaching.homework.split_work import OTHER_ANSWERS
 from tests.teaching.homework.graded_class import HEAD, assignment
 
 TEXT = f"{HEAD}- 1 point: [A](lesson:a-leader-falls)\n- 1 point: [B](lesson:split-votes)\n"
@@ -91,15 +92,53 @@ def test_undoing_keeps_the_teachers_own_changes(tmp_path):
     assert remove_best_results(path, "week", row) == before
 
 
-def test_a_best_result_keeps_its_file_when_the_item_gets_more_points():
-    def results_at(points):
-        results = ClassResults(assignment(TEXT.replace("1 point", f"{points} points")))
-        for time_s, marks in enumerate([("++-", ""), ("", "+++")], 1):
-            items = map(item_score, IDS, marks)
-            score = Score(tuple(attrs.evolve(item, possible=points, parts=3) for item in items))
-            results.add(GradedFile(f"file{time_s}", "1", "Ada", score, {}, (), handed_in_s=time_s))
-        return results
+@pytest.mark.parametrize(("marks", "is_second_try"), [("-", True), ("+", False)])
+def test_the_offer_says_whether_a_gain_comes_from_other_answers(marks, is_second_try):
+    [split] = book_of(BROWSER, (marks, "++++")).split_work
+    assert (OTHER_ANSWERS in split.sentence) == is_second_try
 
+
+def results_at(points, files=(("++-", ""), ("", "+++"))):
+    """Each item has three parts."""
+    results = ClassResults(assignment(TEXT.replace("1 point", f"{points} points")))
+    for time_s, marks in enumerate(files, 1):
+        items = map(item_score, IDS, marks)
+        score = Score(tuple(attrs.evolve(item, possible=points, parts=3) for item in items))
+        results.add(GradedFile(f"file{time_s}", "1", "Ada", score, {}, (), handed_in_s=time_s))
+    return results
+
+
+def test_a_best_result_keeps_its_file_when_the_item_gets_more_points():
     [split], results = results_at(4).gradebook().split_work, results_at(12)
     book = results.gradebook(changes=split.gains)
     assert [file.file for file in results.graded_files(book, book.rows[0])] == ["file1", "file2"]
+
+
+def book_at_12(stored_points, *files, remark="best result of all handed-in files"):
+    """The first item had 4 possible points when its change was stored."""
+    change = PointChange("1", IDS[0], stored_points, 4, remark)
+    return results_at(12, files).gradebook(changes=[change])
+
+
+@pytest.mark.parametrize(
+    ("stored", "marks", "points"), [(1.33, "+--", 4), (2.67, "++-", 8), (1, "", 3)]
+)
+def test_a_stored_best_result_keeps_its_exact_share(stored, marks, points):
+    assert book_at_12(stored, (marks, ""), ("", "+++")).rows[0].points[0] == points
+
+
+def test_a_best_result_keeps_its_exact_share_without_its_file():
+    assert book_at_12(1.33, ("", "+++")).rows[0].points[0] == 4
+
+
+def test_a_scaled_best_result_is_not_offered_again():
+    [split] = book_at_12(1.33, ("+--", ""), ("", "+++")).split_work
+    assert not split.gains
+
+
+def test_a_scaled_best_result_yields_to_an_equal_result_in_the_file_that_counts():
+    assert not any(book_at_12(2.67, ("++-", "+++")).rows[0].changes)
+
+
+def test_points_that_the_teacher_has_typed_are_scaled_as_typed():
+    assert book_at_12(1.33, ("", "+++"), remark="").rows[0].points[0] == 3.99

@@ -145,6 +145,16 @@ def test_best_results_stay_until_they_are_undone(person: Person, split: GradesDi
     assert totals(again) == ["6"]
 
 
+def test_a_second_try_keeps_its_points_and_is_listed_with_both_answers(
+    person: Person, wrong: GradesDialog, tmp_path: Path
+) -> None:
+    second = submission("1", "Ada Lovelace", work(1, QUESTION), QUESTION)
+    hand_in(tmp_path / "class", second, "window-")
+    again = open_again(person)
+    assert totals(again) == ["2"]
+    assert any("At most one" in fact and "<b>Two</b>" in fact for _, fact in cells(again.facts))
+
+
 def first_item_has_answer(dialog: GradesDialog) -> bool:
     labels = dialog.work.cards[0].findChildren(QLabel)
     return any("Student's answer" in label.text() for label in labels)
