@@ -65,6 +65,7 @@ class MainWindow(WindowParts):
 
         self.controller, preferred = controller, self.preferences
         controller.setParent(self)
+        controller.add_view(self)
         self.command_actions = create_actions(self)
         context = AppContext(controller, preferred, self.command_actions, self.update_actions, self)
         self._commands = CommandActions(context)

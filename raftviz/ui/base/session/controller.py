@@ -83,7 +83,7 @@ class SessionController(SessionSelector):
 
     def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__(session, clock)
-        self._timer.timeout.connect(self.tick)
+        self._timer.timeout.connect(self._play_frame)
         self._undo_stack = QUndoStack(self)
         self._undo_stack.indexChanged.connect(self.edited)
         self._aside_stack = QUndoStack(self)
@@ -276,6 +276,10 @@ class SessionController(SessionSelector):
         """Replace the sentence below the stage by a text. An empty text restores the sentence."""
         self._explained.caption = text
         self._explained.choose_again()
+
+    def _play_frame(self) -> None:
+        if not self._skip_unseen_time():
+            self.tick()
 
     def tick(self) -> None:
         """Advance the simulation by the time since the last frame, multiplied by the speed."""

@@ -6,6 +6,8 @@ from fractions import Fraction
 from pathlib import Path
 
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
+from PySide6.QtWidgets import QWidget
+from shiboken6 import isValid
 
 from raftviz.core.session.playback import Playback, nearest_speed
 from raftviz.core.session.session import Session
@@ -13,6 +15,19 @@ from raftviz.core.sim.history import Branch
 
 FRAME_MS = 16
 """The interval between two frames in ms: about 60 frames per second."""
+
+_WAITING_MS = 200
+"""While no window shows the session, the playback checks at this interval whether it can continue."""
+
+
+def _is_out_of_sight(window: QWidget) -> bool:
+    """Return whether a window is minimized. Wayland only reports that such a window is not exposed.
+
+    An active window is in use even if it is not exposed: a screen reader works with the screen off.
+    """
+    if window.isMinimized():
+        return True
+    return window.isVisible() and not (window.isActiveWindow() or window.windowHandle().isExposed())
 
 
 class SessionPlayer(QObject):
@@ -53,6 +68,28 @@ class SessionPlayer(QObject):
         self._idle = QTimer(self, interval=0)
         self._idle.timeout.connect(self._work)
         self._work_left: Callable[[], object] | None = None
+        self._views: list[QWidget] = []
+
+    def add_view(self, view: QWidget) -> None:
+        """Note that the window of this widget shows the session, until the widget is deleted."""
+        self._views = [*filter(isValid, self._views), view]
+
+    @property
+    def waits_for_window(self) -> bool:
+        """Whether the playback waits, because all its windows are minimized. Real servers cannot wait."""
+        if self.session.history.is_live:
+            return False
+        windows = [view.window() for view in self._views if isValid(view)]
+        return bool(windows) and all(map(_is_out_of_sight, windows))
+
+    def _skip_unseen_time(self) -> bool:
+        """If the playback has waited since the last frame, discard this time and return True."""
+        waits, has_waited = self.waits_for_window, self._timer.interval() == _WAITING_MS
+        if not (waits or has_waited):
+            return False
+        self._timer.setInterval(_WAITING_MS if waits else FRAME_MS)
+        self._last_s = max(self._last_s, self.clock())  # ``hold`` can have set a later time.
+        return True
 
     def show_status(self, text: str) -> None:
         """Show a sentence in the status bar."""
@@ -72,7 +109,7 @@ class SessionPlayer(QObject):
         self.session.playback.playing = True
         self.session.leave_rest()
         self._last_s = self.clock()
-        self._timer.start()
+        self._timer.start(FRAME_MS)
         self.playback_changed.emit()
 
     def hold(self, seconds: float) -> None:

@@ -31,6 +31,7 @@ class ConsoleStage(QWidget):
         column_layout(self, stage, margins=0)
         connect_pointer(controller, stage.canvas)
         stage.logs.picked.connect(controller.select)
+        controller.add_view(self)
         controller.time_advanced.connect(self._show_time)
         for signal in (controller.state_changed, controller.selection_changed):
             signal.connect(self._show_state)

@@ -69,6 +69,7 @@ class HomeCluster(QWidget):
         """Create the cluster. It calls ``open_tools`` if the user wants to open the run in the window."""
         super().__init__()
         self.controller = controller = SessionController(_first_run(), clock)
+        controller.add_view(self)
         controller.setParent(self)
         self.plays = True
         """Whether the cluster plays while it is visible."""

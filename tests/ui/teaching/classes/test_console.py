@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.ui.teaching.classes.console import Console
+from tests.ui.minimized import minimized
 from tests.ui.teaching.classes.class_window import begin, one_screen, person, press, projected
 from tests.ui.teaching.classes.slide_editing import question_dialog, write_question
 from tests.ui.user import Person
@@ -44,6 +45,16 @@ def test_a_digit_chooses_an_action_on_the_teachers_screen(person: Person) -> Non
     click_server(console, 2)
     QTest.keyClick(console.focusWidget(), Qt.Key.Key_1)
     assert not person.state.hosts[2].is_up
+
+
+def test_the_cluster_waits_only_if_both_screens_are_minimized(person: Person) -> None:
+    begin(person)
+    console, controller = present(person), person.window.controller
+    for window in (console, person.window):
+        with minimized(window):
+            assert not controller.waits_for_window
+    with minimized(console), minimized(person.window):
+        assert controller.waits_for_window
 
 
 def test_the_usual_keys_work_on_the_teachers_screen(person: Person) -> None:

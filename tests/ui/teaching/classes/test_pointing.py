@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Restart
 from raftviz.ui.teaching.classes.what_if.bar import VOTE_IS_OPEN
 from raftviz.ui.teaching.classes.what_if.pointing import IDLE_CLIENT
+from tests.ui.minimized import minimized
 from tests.ui.teaching.classes.class_window import click_remote, one_screen, person, projected
 from tests.ui.teaching.classes.what_if_bar import actions, bar_of, present, take
 from tests.ui.user import Person
@@ -76,6 +77,16 @@ def test_raft_goes_on_until_the_bar_says_that_nothing_happens(person: Person, sh
     assert QUIET in projected(person)
     show.forward()
     assert show.stop is show.shown.stops[-1]
+
+
+def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
+    detours = present(person, CLASS, 7, -1).detours
+    take(person, 0, "Crash leader")
+    click_remote(person, "Space")
+    with minimized(person.window):
+        before = person.session.cursor
+        detours.pace.timeout.emit()
+        assert person.session.cursor == before
 
 
 def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None:

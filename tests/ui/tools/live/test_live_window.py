@@ -26,6 +26,7 @@ from raftviz.ui.tools.live.commands import COMMANDS
 from raftviz.ui.tools.live.controller import LiveController
 from raftviz.ui.tools.live.new_cluster_dialog import NewLiveCluster
 from tests.live.local_cluster import LocalCluster
+from tests.ui.minimized import minimized
 from tests.ui.user import Person, SharedWindow
 
 
@@ -104,6 +105,15 @@ def test_the_window_follows_the_servers(
     assert person.leader().id == 2
     cluster.request(2, "x=1", 1)
     qtbot.waitUntil(lambda: person.leader().server.replica.values == {"x": "1"})
+
+
+@pytest.mark.slow
+def test_a_minimized_window_still_follows_the_servers(
+    person: Person, cluster: LocalCluster, qtbot: QtBot
+) -> None:
+    with minimized(person.window):
+        cluster.request(2, "x=1", 1)
+        qtbot.waitUntil(lambda: person.leader().server.replica.values == {"x": "1"})
 
 
 @pytest.mark.slow

@@ -97,7 +97,7 @@ class Detours(QObject):
         """Whether a screen shows the choices of *What if…*."""
         self.pace = QTimer(self, interval=_MOVE_MS)
         """Runs while a whiteboard plays, because it has no clock."""
-        self.pace.timeout.connect(self._step)
+        self.pace.timeout.connect(self._step_if_shown)
         self._standstill: tuple[Cursor, str] | None = None
         self._caption = ""
         """The caption of the slide during a detour."""
@@ -279,6 +279,10 @@ class Detours(QObject):
         self.revealed = way_back.revealed
         self._follow()
         return True
+
+    def _step_if_shown(self) -> None:
+        if not self._controller.waits_for_window:
+            self._step()
 
     def _step(self) -> None:
         if isinstance(detour := self.current, Detour):
