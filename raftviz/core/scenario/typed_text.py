@@ -25,6 +25,9 @@ _QUOTED_VALUE = re.compile(
     re.VERBOSE,
 )
 
+COMMAS = ",，、､"
+"""The signs between the items of a list, also on Chinese and Japanese keyboards."""
+
 _BULLETS = ("–", "—", "•", "*", "+")
 
 _UNITS_US = {
@@ -74,6 +77,11 @@ def outside_quotes(text: str, change: Callable[[str], str]) -> str:
 def list_item(line: str) -> str:
     """Return a line of a list with a hyphen instead of a dash or a bullet."""
     return f"-{line[1:]}" if line[:1] in _BULLETS and line[1:2].isspace() else line
+
+
+def comma_separated(text: str) -> list[str]:
+    """Return the items of a list of keywords, without the spaces around them."""
+    return [item.strip() for item in re.split(f"[{COMMAS}]", text)]
 
 
 def keyword(text: str) -> str:

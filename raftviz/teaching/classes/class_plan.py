@@ -22,7 +22,7 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.core.scenario.typed_text import list_item
+from raftviz.core.scenario.typed_text import COMMAS, list_item
 from raftviz.files.document_kind import (
     SLIDE_ENDINGS,
     DocumentKind,
@@ -31,8 +31,9 @@ from raftviz.files.document_kind import (
 )
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
-from raftviz.system.text_file import decode_text
+from raftviz.system.text_file import decode_text, warn_if_guessed
 from raftviz.teaching.classes.stop_choices import STOPS
+from raftviz.teaching.lessons.markup.answer_settings import false_backtick_warning
 from raftviz.teaching.lessons.markup.escapes import escaped, escaped_line, one_line, unescaped
 from raftviz.teaching.lessons.markup.markdown import LINKS, references
 from raftviz.teaching.lessons.model.ids import id_from
@@ -51,7 +52,15 @@ _SLIDE = re.compile(
     r"(?:(?P<points>\d{1,3})\s+points?)?\s*:\s+(?P<rest>\S.*)",
     re.IGNORECASE,
 )
-_WRONG_POINTS = re.compile(r"-[^:]{0,40}\b(?:points?|pts?)\b", re.IGNORECASE)
+_TYPED_SLIDE = re.compile(
+    r"\s*+(?:(?:[-–—•*+]|\d{1,3}[.)])\s++)?(?=\d)"
+    rf"(?:(?P<minutes>\d{{1,3}})\s*min(?:ute)?s?\.?(?:\s*[{COMMAS}]\s*(?=\d))?)?"
+    r"(?:(?P<points>\d{1,3})\s*points?)?\s*[:：]\s*(?P<rest>\S.*)",
+    re.IGNORECASE,
+)
+"""Also matches spellings such as ``3 Min.:`` and ``3min：``. If such a line is indented, it is a note."""
+_WRONG_POINTS = re.compile(r"-[^:：]{0,40}\b(?:points?|pts?)\b", re.IGNORECASE)
+_OTHER_UNIT = re.compile(r"-\s++\d++\s*+(?!(?i:min|points?)\b)(\w{1,12})\.?\s*[:：]")
 _LIST_MARK = re.compile(r"\s*+(?:[-–—•*+]|\(?\w{1,3}[.)])\s")
 _AMOUNT = re.compile(r"\d\s*+(?:min|points?|pts?)\b", re.IGNORECASE)
 _LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
@@ -119,7 +128,7 @@ class Slide:
     Plans of earlier releases can contain any other form, which they showed as text.
     """
     warnings: tuple[ScriptError, ...] = ()
-    """The lines with a picture or a lesson that the slide does not show. They do not fail the check."""
+    """The pictures, lessons and explanations that have remained plain text. They do not fail the check."""
     note_source: str = ""
     """The note as it stands in ``source``, with its escapes."""
 
@@ -263,8 +272,12 @@ def _slide_starts(lines: Sequence[str], first: int) -> Iterator[int]:
     As in Markdown, a list that is indented by two spaces belongs to the note. But homework is never a note.
     """
     margin = None
+    has_points = any((found := _SLIDE.match(line)) and found["points"] for line in lines[first:])
     for at, line in enumerate(lines[first:], first):
-        match = _SLIDE.fullmatch(line.rstrip())
+        # A line that an earlier release read as a note must not change the items of an assignment.
+        is_outermost = margin is None or (_indent(line) <= margin and not has_points)
+        pattern = _TYPED_SLIDE if is_outermost or line.startswith("-") else _SLIDE
+        match = pattern.fullmatch(line.rstrip())
         if match and (margin is None or _indent(line) < margin + 2):
             margin = _indent(line) if margin is None else min(margin, _indent(line))
             yield at
@@ -278,6 +291,8 @@ def _slide_starts(lines: Sequence[str], first: int) -> Iterator[int]:
             raise ScriptError(message, at + 1, 1)
         elif line.startswith("-") or (line.strip() and margin is None):
             message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
+            if unit := _OTHER_UNIT.match(line):
+                message += f" Write “min” or “points” instead of “{unit[1]}”."
             raise ScriptError(message, at + 1, 1)
 
 
@@ -300,7 +315,9 @@ def read_plan_bytes(path: Path) -> bytes:
     if path.is_file() and kind_of_file(path) is DocumentKind.PAGE:
         raise OSError(f"this page contains no assignment; choose the file that ends in {ENDING}")
     with path.open("rb") as file:
-        return file.read(MAX_SIZE + 1)
+        data = file.read(MAX_SIZE + 1)
+    warn_if_guessed(data, path)
+    return data
 
 
 def editable_bytes(path: Path) -> bytes:
@@ -314,7 +331,7 @@ def editable_bytes(path: Path) -> bytes:
 
 def _slide(lines: Sequence[str], line: int) -> Slide:
     """Read a slide. Its title is a link to a lesson, a picture, bold text, or else the whole first line."""
-    match = _SLIDE.fullmatch(lines[0].rstrip())
+    match = _TYPED_SLIDE.fullmatch(lines[0].rstrip())
     assert match is not None
     whole = match["rest"]
     first = whole[:_LONGEST_LINE]
@@ -327,7 +344,7 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     title, rest = first, whole[_LONGEST_LINE:]
     if found:
         title = found[1]
-        rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ")
+        rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ，、。：；")
     notes = dict(block for block in blocks if isinstance(block, tuple))
     note = "\n".join((rest, *map(str.strip, notes.values()))).strip()
     special = (STOPS, POOL) if activity else (STOPS,)
@@ -349,6 +366,7 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
         slide, title=unescaped(slide.title), note=unescaped(note), note_source=note
     )
     warnings = tuple(_unshown_links("" if picture else title, {line: rest, **notes}, line))
+    warnings += tuple(_false_backticks(directives))
     return attrs.evolve(
         slide, mistakes=mistakes, has_bullet=has_bullet, pool=pool, warnings=warnings
     )
@@ -377,6 +395,14 @@ def _unshown_links(title: str, notes: Mapping[int, str], first: int) -> Iterator
     for number, note in notes.items():
         if _ANY_PICTURE.search(note) or (number == first and is_in_title):
             yield ScriptError(UNSHOWN_PICTURE, number, 1)
+
+
+def _false_backticks(directives: Iterable[Directive]) -> Iterator[ScriptError]:
+    """Yield a warning for each answer that shows its explanation because of a wrong sign."""
+    for directive in directives:
+        for at, line in enumerate(directive.lines if directive.name == "predict" else ()):
+            if message := false_backtick_warning(line):
+                yield directive.error(message, at)
 
 
 def _stray_lines(lines: Mapping[int, str], first: int) -> Iterator[ScriptError]:

@@ -17,7 +17,13 @@ import attrs
 from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.scenario.action_grammar import selector_text
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
-from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
+from raftviz.core.scenario.typed_text import (
+    TypedTextError,
+    comma_separated,
+    duration_us,
+    keyword,
+    whole_number,
+)
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedServer, has_servers_of
@@ -345,7 +351,7 @@ def _time_us(session: Session, moment: Directive, text: str, at: int) -> int:
 
 
 def _panels(moment: Directive, text: str, at: int) -> tuple[str, ...]:
-    names = [name.strip() for name in text.split(",") if name.strip()]
+    names = [name for name in comma_separated(text) if name]
     for name in names:
         if panel_id(name) is None:
             raise moment.unknown("panel", name, PANEL_NAMES, at)

@@ -105,7 +105,9 @@ def unknown_stops(
 def _lines(directive: Directive) -> list[tuple[str, str, int]]:
     found = []
     for at, line in enumerate(directive.lines):
-        name, _, text = map(str.strip, line.partition(":"))
+        # The name of a bookmark can contain “：”. So this sign counts only if all other colons are in links.
+        colon = ":" if ":" in re.sub(r"\]\([^)]{,200}\)", "", line) or "：" not in line else "："
+        name, _, text = map(str.strip, line.partition(colon))
         if line.strip() and not (name and text):
             message = (
                 f"expected a stop and its sentence, such as “(a): S1 leads.”, or “(a): {_REMOVE}”"

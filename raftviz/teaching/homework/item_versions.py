@@ -16,6 +16,7 @@ from typing import Annotated, NamedTuple
 import attrs
 import msgspec
 
+from raftviz.teaching.lessons.markup.answer_settings import without_settings
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove
 
 UNKNOWN_FRAME = "unknown"
@@ -51,7 +52,9 @@ class QuestionVersion:
 
     def means(self, own: str, later: str) -> bool:
         """Return whether a text of this version is known to mean the same as a later text."""
-        return own.split() == later.split() or (own, later) in self.rewordings
+        confirmed = (without_settings(new) for old, new in self.rewordings if old == own)
+        is_equal = later.split() in (own.split(), without_settings(own).split())
+        return is_equal or (own, later) in self.rewordings or later in confirmed
 
 
 @attrs.frozen

@@ -100,7 +100,7 @@ def _key(item: AssignmentItem, lesson: Lesson, question: Question, data: bytes) 
         edition_of(data, with_questions=False),
         question.id,
         question.question,
-        [option.text for option in question.options],
+        [option.text + option.hashed_suffix for option in question.options],
     )
     return blake2b(ascii(meaning).encode(), digest_size=8).hexdigest()
 

@@ -9,6 +9,7 @@ from raftviz.teaching.lessons.authoring.lesson_length import (
     estimated_minutes,
     words_of,
 )
+from raftviz.teaching.lessons.markup.answer_settings import false_backtick_warning
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.deciding_event import late_stop
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -59,6 +60,10 @@ def _step_warnings(lesson: Lesson) -> Iterator[LessonFault]:
                 f"the step “{step.title}” has {words} words; shorten it to {RECOMMENDED_WORDS}"
             )
             yield LessonFault(step.line, message)
+        for question in step.predictions:
+            for option in question.options:
+                if message := false_backtick_warning(option.source):
+                    yield LessonFault(option.line, message)
         for task in step.tasks:
             if key := _ONLY_KEY.search(task.sentence):
                 message = (

@@ -49,6 +49,8 @@ class Option:
     """If the answer is wrong, this can explain why, for example what the chosen code would do."""
     source: str = attrs.field(default="", kw_only=True, repr=False, eq=False)
     """The text as it stands in a file, with its escapes."""
+    hashed_suffix: str = attrs.field(default="", kw_only=True, repr=False, eq=False)
+    """The settings that earlier releases took for text. Browsers store answers under a hash that has them."""
     idea: WrongIdea | None = attrs.field(default=None, kw_only=True, repr=False, eq=False)
     """If the answer is wrong, the author's run in which it fails. It replaces a ``belief``."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Mapping
 
-from raftviz.core.scenario.typed_text import known_word
+from raftviz.core.scenario.typed_text import comma_separated, known_word
 from raftviz.core.sim.details import DETAIL_TITLES, DetailChange, Details
 from raftviz.system.input_errors import ScriptError, did_you_mean
 
@@ -19,7 +19,7 @@ def read_details(
 
     def named(key: str, known: Collection[str]) -> Details:
         text, at = settings.get(key, ("", 0))
-        words = {word: known_word(word, known) for word in map(str.strip, text.split(",")) if word}
+        words = {word: known_word(word, known) for word in comma_separated(text) if word}
         for word in (word for word, found in words.items() if found is None):
             hint = did_you_mean(word, known) or f". Choose from {', '.join(known)}"
             raise error(f"unknown detail “{word}” in “{key}”{hint}", at)

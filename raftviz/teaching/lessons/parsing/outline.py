@@ -16,7 +16,7 @@ from textwrap import dedent
 
 import attrs
 
-from raftviz.core.scenario.typed_text import keyword, whole_number
+from raftviz.core.scenario.typed_text import COMMAS, keyword, whole_number
 from raftviz.resources import lesson_path
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES
@@ -34,9 +34,8 @@ _TYPOGRAPHIC = re.compile(rf"""["{QUOTES}]([^"{QUOTES}]*)["{QUOTES}]\s*(?:#.*)?"
 _COLON = re.compile("[:：]")
 _COMMENT = re.compile(r"(?:^| )#.*")
 _COMMENT_IN_TEXT = re.compile(r"(?:^| )#(?!\d).*")
-_LIST = re.compile(r"\[(.*)\]\s*(?:#.*)?", re.DOTALL)
+_LIST = re.compile(r"[\[［【](.*)[\]］】]\s*(?:#.*)?", re.DOTALL)
 _QUOTED_ITEM = r"""(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')"""
-_LIST_ITEM = re.compile(rf"\s*({_QUOTED_ITEM}|[^,]*)\s*(?:,|$)")
 _QUOTED_ITEM_OR_COMMENT = re.compile(rf"(?<![^\s\[,])({_QUOTED_ITEM})|(?<![^\s\]])#.*")
 _LIST_LINE = re.compile(r"^\s*-(?:\s|$)", re.MULTILINE)
 _MARKS = ("#", "`", "~", " ")
@@ -190,7 +189,10 @@ class FrontMatter:
         # Unlike YAML, this also accepts a list whose only closing bracket is in a comment.
         in_brackets = _LIST.fullmatch(_without_comments(text)) or _LIST.fullmatch(text)
         if in_brackets:
-            items = _LIST_ITEM.findall(in_brackets[1])
+            # The name of a file can contain the other commas, and progress is stored under it.
+            commas = "," if key in ("former_names", "former_links") else COMMAS
+            item = rf"\s*({_QUOTED_ITEM}|[^{commas}]*)\s*(?:[{commas}]|$)"
+            items = re.findall(item, in_brackets[1])
         elif not text or _LIST_LINE.match(text):
             items = _LIST_LINE.split(text)
         else:

@@ -23,7 +23,7 @@ from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
-from raftviz.core.scenario.typed_text import keyword, known_word
+from raftviz.core.scenario.typed_text import comma_separated, keyword, known_word
 from raftviz.core.sim.details import USUAL_DETAILS, DetailChange
 from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.raft.addresses import name as server_name
@@ -497,7 +497,7 @@ class _LessonReader:
         ) -> Iterator[str]:
             """Yield the names in a comma-separated list, as ``find`` returns them."""
             names, at = values.get(key, ("", 0))
-            for name in filter(None, map(str.strip, names.split(","))):
+            for name in filter(None, comma_separated(names)):
                 found = find(name)
                 if found is None:
                     raise directive.unknown(kind, name, known, at)
@@ -515,7 +515,7 @@ class _LessonReader:
         selected = among("select", "server", servers)
         if len(selected) > 1:
             raise directive.error("“select” must name one server, such as S1", values["select"][1])
-        hidden = {*map(keyword, values.get("hide", ("", 0))[0].split(","))}
+        hidden = {*map(keyword, comma_separated(values.get("hide", ("", 0))[0]))}
         return ViewDirective(
             directive.line,
             tuple(listed("panels", "panel", PANEL_NAMES, panel_id)),

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.tokens import TokenStream, tokenize
-from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.scenario.typed_text import comma_separated, keyword
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.model import pointing
 from raftviz.teaching.lessons.model.pointing import MOST_TARGETS, PointQuestion, Target
@@ -90,10 +90,10 @@ def _targets(
     if key == "servers" and keyword(text) == "all":
         text = ", ".join(map(name, range(1, servers + 1)))
     targets: list[Target] = []
-    for item in text.split(","):
-        found = [*_read(key, item.strip(), directive.line_at(at), servers)]
+    for item in comma_separated(text):
+        found = [*_read(key, item, directive.line_at(at), servers)]
         if not found:
-            raise directive.error(f"cannot read “{item.strip()}”; write {_FORMS[key]}", at)
+            raise directive.error(f"cannot read “{item}”; write {_FORMS[key]}", at)
         for target in found:
             if target in targets:
                 raise directive.error(f"“{target.text()}” is listed twice", at)

@@ -29,6 +29,8 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.state_view import StateView
 from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.variants import PROGRESS, VARIANTS
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, settings_in
 from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
@@ -52,12 +54,7 @@ _SETTINGS = {
     "check", "answer", "answers", "until", "within", "stop_at", "because", "id", "shuffle", "lesson",
     "try_again", "you", "guess",
 }  # fmt: skip
-# The text cannot end with a space, and the number of settings is limited. Otherwise, a long line would
-# take quadratic time.
-_OPTION = re.compile(
-    r"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?(?P<text>(?:.*?\S)??)"
-    r"(?P<settings>(?:\s+`(?:if|believes:|because:) [^`]+`){0,9})\s*"
-)
+_OPTION = re.compile(rf"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?{TEXT_AND_SETTINGS}")
 _OPTION_START = re.compile(r"-(?:\s|\[|$)")
 _KEYS = "|".join(_SETTINGS - {"you", "guess"})  # A continued text can begin with these words.
 _SETTING_START = re.compile(
@@ -68,7 +65,7 @@ _SETTING_START = re.compile(
 _AFTER_LOSS = "the message after the lost one"
 _RECEIVES = re.compile(r"(S\d+|leader) receives (\w+)")
 _WRONG_MARK = re.compile(r"\[[^\]]{,3}\]|\(.?\)")
-_OPTION_SETTING = re.compile(r"`(if|believes:|because:) ([^`]+)`")
+_USUAL_SETTINGS = re.compile(r"(?<!\s)(?:\s+`(?:if|believes:|because:) [^`]+`)+$")
 
 _UNREAD_SETTING = re.compile(r"`\s*(?:(?:believes|because)\b[^`]*`|if\b[^`]+`\W*$)", re.IGNORECASE)
 """A condition, a bug or an explanation that students see in an answer, because it is written incorrectly."""
@@ -186,9 +183,7 @@ class QuestionParser:
         """Return a question about the next events of the simulation, or one with a marked answer."""
         directive = self.directive
         check, answer = self.condition_in("check"), self.condition_in("answer")
-        has_conditions = any(
-            "if" in dict(_OPTION_SETTING.findall(line)) for _, line in self.options
-        )
+        has_conditions = any("if" in dict(settings_in(line)) for _, line in self.options)
         is_marked = bool(self.options) and check is None and not has_conditions
         is_simulated = not is_marked or not self.settings.keys().isdisjoint({"until", "within"})
         options = self._options(ALWAYS if is_marked else check)
@@ -332,7 +327,7 @@ class QuestionParser:
         return tuple(self._option(at, match, check) for at, match in options)
 
     def _option(self, at: int, match: re.Match[str], check: Condition | None) -> Option:
-        directive, settings = self.directive, dict(_OPTION_SETTING.findall(match["settings"]))
+        directive, settings = self.directive, dict(settings_in(match["settings"]))
         if "if" in settings:
             condition = self._condition(settings["if"], at)
         elif check is not None:
@@ -349,21 +344,41 @@ class QuestionParser:
                 "`believes: NAME` or `because: TEXT`"
             )
             self.links.setdefault(("mistake", sentence), directive.line_at(at))
-        if len(settings) < len(_OPTION_SETTING.findall(match["settings"])):
+        if len(settings) < len(settings_in(match["settings"])):
             sentence = f"the answer “{match['text']}” has a setting twice, and only the last one counts; join them"
             self.links.setdefault(("mistake", sentence), directive.line_at(at))
-        belief = settings.get("believes:", "").strip()
+        unusual = _USUAL_SETTINGS.sub("", match["settings"])
+        belief = settings.get("believes", "").strip()
         if idea := self.ideas.get(belief):
             belief = ""
-        if belief and belief not in VARIANTS:
+        if belief and (error := self._belief_error(belief, at)):
+            if "believes" not in dict(settings_in(unusual)):
+                raise error
+            # Earlier releases read other spellings as text, so the lesson must still open.
+            self.links.setdefault(("mistake", error.message), error.line)
+            belief = ""
+        because = settings.get("because", "").strip()
+        text, line = match["text"], directive.line_at(at)
+        return Option(
+            unescaped(text),
+            condition,
+            line,
+            belief,
+            because,
+            source=text,
+            idea=idea,
+            hashed_suffix=unescaped(unusual),
+        )
+
+    def _belief_error(self, belief: str, at: int) -> ScriptError | None:
+        """Return why an answer cannot name this variant, or None."""
+        if belief not in VARIANTS:
             kind = "idea or variant" if self.ideas else "variant"
-            raise directive.unknown(kind, belief, [*self.ideas, *VARIANTS], at)
-        if belief and VARIANTS[belief].violates == PROGRESS:
+            return self.directive.unknown(kind, belief, [*self.ideas, *VARIANTS], at)
+        if VARIANTS[belief].violates == PROGRESS:
             message = (
                 f"the variant “{belief}” only makes the cluster slower; “believes” needs a variant that "
                 "violates a property"
             )
-            raise directive.error(message, at)
-        because = settings.get("because:", "").strip()
-        text, line = match["text"], directive.line_at(at)
-        return Option(unescaped(text), condition, line, belief, because, source=text, idea=idea)
+            return self.directive.error(message, at)
+        return None

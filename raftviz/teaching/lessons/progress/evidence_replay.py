@@ -17,6 +17,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import Decide
 from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.markup.answer_settings import without_settings
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, LessonMove
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -177,7 +178,8 @@ def _value_of(question: Question, text: str) -> float | None:
     """Return the answer for which ``answer_words`` returns this text, or None."""
     if question.kind == "choose":
         values = range(len(question.options))
-        return next((at for at in values if answer_words(question, at) == text), None)
+        texts = text, without_settings(text).rstrip(".")
+        return next((at for at in values if answer_words(question, at) in texts), None)
     if question.kind == "several":
         value = sum(
             choice for choice, name in question.choices(0).items() if name in text.split(", ")
