@@ -124,3 +124,6 @@ function paintedCanvas(size, spots, words) {
 }
 
 const chartCanvas = (words, ...symbols) => paintedCanvas(data.symbols[symbols[0]].slice(2, 4), symbols.map((symbol) => [symbol, 0, 0]), words);
+
+/** Add a full stop to a text that does not end with a punctuation mark. */
+const withFullStop = (text) => (/[.?!\u2026\u3002\uff1f\uff01\u0964\u061f]$/.test(text) ? text : `${text}.`);

@@ -360,7 +360,7 @@ class StepView {
     const { kind, right, rightWords, isCode, because } = part.question;
     if (!right.length) return [element("p", "None of the answers is correct in this run.")];
     const why = kind === "choose" && this.choiceIn(part)?.why;
-    const correct = isCode ? "The answer with the check mark is correct." : `Correct answer: ${rightWords}.`;
+    const correct = isCode ? "The answer with the check mark is correct." : withFullStop(`Correct answer: ${rightWords}`);
     return [why && prose(why), this.answerTo(part) !== right[0] && element("p", correct), prose(because)];
   }
 

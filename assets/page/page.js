@@ -632,7 +632,7 @@
     const line = isCode ? codeVerdict(answer === correct) : answerLine(given, answer === correct);
     if (answer === correct) return verdict(line);
     const why = choices.find(([value]) => value === answer)?.[2];
-    return verdict(line, why && prose(why), element("p", "Correct answer:", !isCode && ` ${words(correct)}.`), isCode && element("pre", words(correct)));
+    return verdict(line, why && prose(why), element("p", "Correct answer:", !isCode && withFullStop(` ${words(correct)}`)), isCode && element("pre", words(correct)));
   }
 
   /** A question is about the cluster at its time, so the run must play up to this time first. */

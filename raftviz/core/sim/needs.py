@@ -4,6 +4,8 @@ import re
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
+from raftviz.system.wide_text import with_word_gaps
+
 NeedKind = Literal[
     "applied", "bug_badge", "bug_link", "clients", "commit_index", "explained_server", "members", "messages",
     "name", "offered_server", "panel", "quote", "repeat", "rewinding", "rules", "server", "sessions", "timeline",
@@ -31,4 +33,4 @@ def subjects(needs: Needs, kind: NeedKind) -> list[str]:
 @lru_cache(maxsize=256)
 def spaced(label: str) -> str:
     """Return a name, a value or a quote as a subject: in lower case, with spaces around words and signs."""
-    return " {} ".format(" ".join(re.findall(r"\w+|\S", label.casefold())))
+    return " {} ".format(" ".join(re.findall(r"\w+|\S", with_word_gaps(label).casefold())))

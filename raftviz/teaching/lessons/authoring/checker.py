@@ -121,7 +121,8 @@ def _check_words(lesson: Lesson) -> Iterator[LessonFault]:
         if entry_of(goal) is None:
             yield LessonFault(1, f"the goal “{goal}” is not in the glossary")
     for step in lesson.steps:
-        title, words = f"the step “{step.title}”", words_of(step)
+        # An estimated number of words causes only a warning.
+        title, words = f"the step “{step.title}”", words_of(step, only_spaced=True)
         if words > MOST_WORDS:
             message = f"{title} has {words} words; shorten it to at most {MOST_WORDS}"
             yield LessonFault(step.line, message)

@@ -5,6 +5,7 @@ from itertools import pairwise
 from raftviz.core.session.auto_speed import frame_times
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import US_PER_S
+from raftviz.system.wide_text import estimated_words
 from raftviz.teaching.lessons.markup.markdown import words_in
 from raftviz.teaching.lessons.model.blocks import PlayedAction, Prose, ViewDirective
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
@@ -12,9 +13,9 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 
 
-def words_of(step: LessonStep) -> int:
+def words_of(step: LessonStep, *, only_spaced: bool = False) -> int:
     """Return the number of words in the text that all students read in a step."""
-    return sum(words_in(block.text) for block in step.all(Prose))
+    return sum(words_in(block.text, only_spaced=only_spaced) for block in step.all(Prose))
 
 
 _WORDS_PER_S = 2.5
@@ -45,7 +46,7 @@ def _text_s(step: LessonStep) -> float:
     words = words_of(step) + sum(words_in(action.sentence) for action in step.all(PlayedAction))
     for question in step.predictions:
         texts = (question.question, question.because, *(option.text for option in question.options))
-        words += sum(len(text.split()) for text in texts)
+        words += sum(map(estimated_words, texts))
     return words / _WORDS_PER_S + _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions)
 
 

@@ -18,6 +18,7 @@ from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
 
 from raftviz.files.document_kind import JPEG_ENDINGS
+from raftviz.system.wide_text import estimated_words
 from raftviz.teaching.lessons.markup.escapes import ESCAPE, INLINE_MARKUP, escaped, one_line
 from raftviz.teaching.lessons.markup.fences import CODE_IN_DIRECTIVE
 from raftviz.teaching.lessons.markup.pointer_marks import POINTER, link_of, pointer_mistake
@@ -203,13 +204,17 @@ def text_of(inline: Token) -> str:
     return "".join(" " if token.type.endswith("break") else token.content for token in children)
 
 
-def words_in(text: str) -> int:
-    """Return the number of words in a text. Words in code are not counted."""
+def words_in(text: str, *, only_spaced: bool = False) -> int:
+    """Return the number of words in a text. Words in code are not counted.
+
+    For Chinese and Japanese, the number is an estimate. With ``only_spaced``, only spaces separate words.
+    """
     count = 0
     for token in markdown().parse(text):
         for child in token.children or []:
             if child.type == "text":
-                count += len(child.content.split())
+                words = child.content
+                count += len(words.split()) if only_spaced else estimated_words(words)
     return count
 
 

@@ -8,12 +8,14 @@ import re
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from enum import Flag, auto
+from itertools import product
 from typing import NamedTuple
 
 from raftviz.core.reference.panel_titles import panel_id
 from raftviz.core.sim.needs import Need, NeedKind, Needs, spaced
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.markup.pointer_marks import pointers_in, without_pointers
 from raftviz.teaching.lessons.model.blocks import Block, Notes, PlayedAction, Prose, Task, TextBlock
 from raftviz.teaching.lessons.model.pointers import read_pointer
@@ -121,8 +123,9 @@ def booked_names(script: str) -> frozenset[str]:
 def needs_in(text: str, place: Place, names: Collection[str] = ()) -> Iterator[Need]:
     """Yield the needs of a text at a place. ``names`` are the known passengers."""
     text = " ".join(text.split())
-    for row in NEED_WORDS:
-        for found in re.finditer(row.pattern, text) if place in row.places else ():
+    # The gaps reveal “S2” in “让S2崩溃”, but they divide a value such as “x=苹果”.
+    for row, words in product(NEED_WORDS, dict.fromkeys((text, with_word_gaps(text)))):
+        for found in re.finditer(row.pattern, words) if place in row.places else ():
             if not found.groups():
                 yield Need(row.kind)
             elif subject := row.subject(found[1]):

@@ -26,6 +26,7 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
+from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.blocks import Hint, Prose, StatementBlock, Task
 from raftviz.teaching.lessons.model.lesson import LessonStep
@@ -199,7 +200,7 @@ class AssumptionGuard:
             return True
         if not self.has_student_acted or not (assumed := self._assumed_at((number, None))):
             return True
-        text = " ".join(_texts(step.step))
+        text = with_word_gaps(" ".join(_texts(step.step)))
         with_names = bool(SERVER.search(text))
         own, authors = (
             cluster.picture(with_names=with_names, with_terms=with_names or bool(TERM.search(text)))
@@ -300,7 +301,8 @@ def _is_general(step: LessonStep) -> bool:
     """Return whether a step, such as a summary, neither uses the cluster nor refers to its picture."""
     if not is_timeless(step.blocks) or step.all(StatementBlock) or step.labels:
         return False
-    return not any(SERVER.search(text) or TERM.search(text) for text in _texts(step))
+    texts = map(with_word_gaps, _texts(step))
+    return not any(SERVER.search(text) or TERM.search(text) for text in texts)
 
 
 def _texts(step: LessonStep) -> Iterator[str]:

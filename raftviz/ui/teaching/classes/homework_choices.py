@@ -117,7 +117,7 @@ class HomeworkChoices(QTreeWidget):
         need = window_need_of(lesson, lesson.steps, is_whole=True)
         entry = self._offer(part, whole, f"{lesson.title} ({lesson.minutes} min)", need)
         self.contents[entry] = lesson, lesson.steps
-        separator = " " if lesson.title.endswith(("?", "!", ".", ":")) else ": "
+        separator = " " if lesson.title.endswith(tuple("?!.:？！。：")) else ": "
         for step in () if lesson.is_challenge else lesson.steps:
             if step.has_work:
                 title, link = lesson.title + separator + step.title, f"{lesson.name}#{step.id}"

@@ -15,6 +15,7 @@ from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.qt.file_watcher import FileWatcher
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.classes.slide_history import PlanVersion, SlideHistory
 
@@ -95,6 +96,8 @@ class ClassPlans(QObject):
             self._take(plan, len(plan.slides) - 1)
         else:
             self._take(plan, number).open(number)
+        if message := missing_font_message(plan.text):
+            self._say(message)
 
     def close(self) -> None:
         """Close the class plan. The cluster or the lesson of the current slide stays open."""

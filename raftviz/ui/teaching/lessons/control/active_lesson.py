@@ -6,10 +6,12 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.session.stop_context import StopContext
+from raftviz.system.text_file import decode_text
 from raftviz.teaching.write_raft.exercises import SURVIVED
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
 from raftviz.ui.teaching.lessons.control.interruption import Interruption
 from raftviz.ui.teaching.lessons.control.own_cluster import OwnCluster
@@ -135,6 +137,9 @@ class ActiveLesson(QObject):
     ) -> None:
         self.save_place()
         self.is_resumed, self._notices = is_resumed, {}
+        if not run.is_slide:  # A class plan has one message for all its slides.
+            data = run.lesson.data
+            self._notices[run.number] = missing_font_message(decode_text(data, len(data), "lesson"))
         # The student returns to the lesson from a run that explained an answer. This run is not the
         # student's own cluster.
         returns = self._interruption.resume is not None

@@ -40,6 +40,7 @@ from raftviz.teaching.write_raft.starting_code import starting_code_of
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.code_comparison import comparison_html
 from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.python_code import code_block
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import results_html
@@ -150,7 +151,8 @@ def answer_html(question: Question, answer: str | None) -> str:
     because = escape(without_markup(question.because))
     if question.about_bug == "code" and answer:
         return f"<p>Correct answer:</p>{code_block(answer, LIGHT)}<p>{because}</p>"
-    return f"<p>Correct answer: {escape(answer or 'it depends on earlier actions')}. {because}</p>"
+    sentence = with_full_stop(answer or "it depends on earlier actions")
+    return f"<p>Correct answer: {escape(sentence)} {because}</p>"
 
 
 def empty_lines(count: int, label: str = "") -> str:

@@ -16,6 +16,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
+from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
 from raftviz.teaching.lessons.model.highlights import named_servers
 from raftviz.teaching.lessons.model.pointers import TextPointer
@@ -242,6 +243,7 @@ def _places_of(words: str, labels: list[Label]) -> list[Box]:
 
 def _contains(text: str, words: str) -> bool:
     """Return whether a text contains whole words. For example, “x=10” does not contain “x=1”."""
+    text, words = with_word_gaps(text), with_word_gaps(words)
     pattern = rf"(?<!\w){re.escape(words)}(?!\w)"
     return not words or re.search(pattern, " ".join(text.split()), re.IGNORECASE) is not None
 

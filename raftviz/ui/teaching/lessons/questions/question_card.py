@@ -27,6 +27,7 @@ from raftviz.ui.base.widgets.buttons import (
     push_button,
 )
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.decisions.cards import verdict_label
 from raftviz.ui.teaching.lessons.cards.boxes import (
     QuestionCard,
@@ -394,7 +395,7 @@ class PredictCard(QuestionCard):
         if is_marked and self._slide_text and not self._slide_text.explains:
             return self._why_wrong(answer)
         words = question.source_of(answer_words(question, truth))
-        correct = "" if is_marked else f"Correct answer: {words}."
+        correct = "" if is_marked else with_full_stop(f"Correct answer: {words}")
         if answer.poll is not None and question.kind != "several" and not is_marked:
             place = [*self._answers].index(truth) if truth in self._answers else None
             correct = f"{answer.poll.words(place)} {correct}"

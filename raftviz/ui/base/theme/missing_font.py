@@ -1,0 +1,30 @@
+"""Tell the user which font a text needs. Without this font, Qt silently draws boxes."""
+
+import unicodedata
+
+from PySide6.QtGui import QFontMetrics, QGuiApplication
+
+from raftviz.system.platforms import IS_LINUX
+from raftviz.system.wide_text import is_wide
+
+
+def can_draw(letter: str) -> bool:
+    """Return whether any installed font contains a letter."""
+    return QFontMetrics(QGuiApplication.font()).inFontUcs4(ord(letter))
+
+
+def missing_font_message(text: str) -> str:
+    """If a letter of a text cannot be drawn, return which font to install. Otherwise, return ""."""
+    letters = (sign for sign in dict.fromkeys(text) if sign.isalpha() and not sign.isascii())
+    missing = next((letter for letter in letters if not can_draw(letter)), None)
+    if missing is None:
+        return ""
+    if is_wide(missing):
+        script, font, package = "Chinese, Japanese or Korean", "Noto Sans CJK", "fonts-noto-cjk"
+    else:
+        script = unicodedata.name(missing, "rare").split()[0].capitalize()
+        font, package = "Noto Sans", "fonts-noto-core"
+    example = f"{font} (package {package})" if IS_LINUX else font
+    return (
+        f"A font for {script} text is missing. Install one, such as {example}, and restart raftviz."
+    )
