@@ -117,27 +117,30 @@ def open_desktop():
 
 
 @contextmanager
-def recording_events(environment):
+def recording_events(environment, events):
     """Yield a file that receives the events of all programs on a desktop."""
     path = Path(environment["HOME"], "events.jsonl")
 
     def check_start():
         assert path.stat().st_size
 
-    with path.open("wb") as file, running(*_WALKER, "listen", env=environment, stdout=file):
+    with (
+        path.open("wb") as file,
+        running(*_WALKER, "listen", *events, env=environment, stdout=file),
+    ):
         wait_for(check_start)
         yield path
 
 
 @contextmanager
-def open_raftviz(*arguments):
-    """Start raftviz on a new desktop, and yield a screen reader."""
+def open_raftviz(*arguments, events=("object:",)):
+    """Start raftviz on a new desktop, and yield a screen reader that registers for these events."""
     program = os.environ.get(PROGRAM_VARIABLE)
     command = [program] if program else [sys.executable, "-X", "faulthandler", "-m", "raftviz"]
     clone = Path(raftviz.__file__).parent.parent
     with (
         open_desktop() as environment,
-        recording_events(environment) as event_file,
+        recording_events(environment, events) as event_file,
         running(*command, *arguments, env=environment, cwd=clone) as process,
     ):
         try:

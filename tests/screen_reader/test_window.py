@@ -36,6 +36,11 @@ That is all.
 ORCA_QUEUE = 50
 """Orca discards events if more than this number are waiting."""
 
+ORCA_43 = "object:state-changed:focused", "object:property-change:accessible-description"
+"""Some of the events for which this version of Orca registers."""
+ORCA_45 = *ORCA_43, "object:announcement"
+ORCA_46 = *ORCA_45, "object:attributes-changed"
+
 
 @pytest.fixture(autouse=True)
 def no_python_errors(capfd):
@@ -93,6 +98,26 @@ def test_a_question_can_be_answered_from_what_the_focus_says(tmp_path):
         reader.press("Tab", "Return")
         reader.expect_at_focus("Each server reaches S2")
         assert len(reader.events()) - before < ORCA_QUEUE
+
+
+@pytest.mark.parametrize(
+    ("events", "kind"),
+    [(ORCA_45, "PropertyChange:accessible-description"), (ORCA_46, "Announcement:")],
+)
+def test_each_version_of_orca_gets_a_text_in_one_way(tmp_path, events, kind):
+    (tmp_path / "cut.md").write_text(CUT_LINK, encoding="utf-8")
+    with open_raftviz(tmp_path / "cut.md", events=events) as reader:
+        reader.expect("Choose the servers")
+        reader.press("Tab")
+        reader.expect_at_focus("The link between S1 and S3 is cut")
+        reader.press("space")
+
+        def kinds_of_events():
+            kinds = [event["kind"] for event in reader.events() if "Marked" in str(event["value"])]
+            assert kinds
+            return kinds
+
+        assert wait_for(kinds_of_events) == [kind]
 
 
 def test_a_lesson_can_be_read_after_the_tab_key():

@@ -3,7 +3,7 @@
     walker.py tree              describe all objects, also the hidden ones, as JSON
     walker.py names             list the names of the visible objects as JSON
     walker.py act NAME ACTION   run an action of the first visible object whose name starts with NAME
-    walker.py listen            print each event as a line of JSON, until the process is ended
+    walker.py listen EVENT...   print each event as a line of JSON, until the process is ended
     walker.py description ADDRESS...   print the description of the object that has sent an event
 
 This script needs the system's Python with PyGObject. It imports nothing of raftviz, so it can also read
@@ -133,7 +133,7 @@ def _write_line(value):
     sys.stdout.flush()
 
 
-def listen():
+def listen(events):
     """Print an empty object as soon as events can arrive, and then each event."""
     bus = _accessibility_bus()
 
@@ -146,8 +146,9 @@ def listen():
     bus.signal_subscribe(None, interface, None, None, None, flags, print_event)
     # Qt sends only the events for which a reader has registered.
     registry = _DESKTOP[0], "/org/a11y/atspi/registry", _PREFIX + "Registry"
-    wanted = GLib.Variant("(sass)", ("object:", [], ""))
-    bus.call_sync(*registry, "RegisterEvent", wanted, None, Gio.DBusCallFlags.NONE, GLib.MAXINT)
+    for event in events:
+        wanted = GLib.Variant("(sass)", (event, [], ""))
+        bus.call_sync(*registry, "RegisterEvent", wanted, None, Gio.DBusCallFlags.NONE, GLib.MAXINT)
     _write_line({})
     GLib.MainLoop().run()
 
@@ -164,7 +165,7 @@ if __name__ == "__main__":
                 sys.exit(f"No visible object “{name}” has the action “{action}”.")
         case ["description", *address]:
             _write_line(asyncio.run(read_property(address, "Accessible", "Description")))
-        case ["listen"]:
-            listen()
+        case ["listen", *events]:
+            listen(events)
         case _:
             sys.exit(__doc__)

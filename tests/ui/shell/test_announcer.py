@@ -4,6 +4,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
@@ -282,3 +283,22 @@ def test_each_system_gets_a_text_in_one_way(person, monkeypatch, is_linux, kinds
         announcements.announce(person.window.caption, "Hello.")
         reader_focus().deliver()
     assert sent == [QAccessible.Event[kind] for kind in kinds]
+
+
+def test_orca_46_gets_the_last_sentence_of_the_focused_caption(person, monkeypatch):
+    sent, caption = [], person.window.caption
+    caption.setFocus()
+    with monkeypatch.context() as patch:
+        patch.setattr(announcements, "IS_LINUX", True)
+        patch.setattr(announcements, "is_reader_active", lambda: True)
+        patch.setattr(announcements, "reader_speaks_announcements", lambda: True)
+        patch.setattr(announcements, "_send", lambda _, text: sent.append(text))
+        for sentence in ("S1 votes.", "S2 votes."):
+            person.window.controller.show_caption(sentence)
+        QApplication.processEvents()
+    assert sent == ["S2 votes."]
+
+
+def test_the_caption_is_no_panel_whose_labels_orca_would_repeat(person):
+    caption = QAccessible.queryAccessibleInterface(person.window.caption)
+    assert caption.role() is QAccessible.Role.Form

@@ -1,16 +1,22 @@
 """Lets screen readers speak a text that does not have the focus.
 
-Windows and macOS get Qt's announcement. On Linux, ``ReaderFocus`` puts the text where the focus is.
+Windows and macOS get Qt's announcement. On Linux, ``ReaderFocus`` chooses a way that suits the reader.
 """
 
 from collections.abc import Iterable, Iterator
 
+from PySide6.QtCore import QTimer
 from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent, QTextDocumentFragment
 from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.system.platforms import IS_LINUX
 from raftviz.ui.base.qt.accessibility import cover_of
-from raftviz.ui.base.qt.reader_events import is_reader_active
+from raftviz.ui.base.qt.reader_events import (
+    is_reader_active,
+    reader_speaks_announcements,
+    set_description,
+    without_reader_events,
+)
 from raftviz.ui.base.qt.reader_focus import reader_focus
 
 UNSPOKEN = "unspoken"
@@ -35,6 +41,25 @@ def announce_news(widget: QWidget, texts: Iterable[str]) -> None:
     latest = widget.window().property(_LATEST) or ""
     announce(widget, " ".join(text for text in texts if text.rstrip(".") not in latest))
     widget.window().setProperty(_LATEST, "")
+
+
+def set_spoken_description(widget: QWidget, text: str) -> None:
+    """Set a description that readers must speak at the focus, even if it resembles the previous one."""
+    if text == widget.accessibleDescription():
+        return
+    if not (
+        IS_LINUX and widget.hasFocus() and is_reader_active() and reader_speaks_announcements()
+    ):
+        set_description(widget, text)
+        return
+
+    def announce_if_current() -> None:  # One command can set several descriptions.
+        if text == widget.accessibleDescription():
+            announce(widget, text)
+
+    with without_reader_events():
+        widget.setAccessibleDescription(text)
+    QTimer.singleShot(0, widget, announce_if_current)
 
 
 def _send(source: QWidget, text: str) -> None:

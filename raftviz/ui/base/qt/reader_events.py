@@ -15,11 +15,32 @@ from raftviz.system.platforms import IS_LINUX
 _PAUSED = "reader_events_paused"
 """The property of the application that is true in ``without_reader_events``."""
 
+_REGISTRY = "org.a11y.atspi.Registry"
+_REGISTRY_TIMEOUT_MS = 500
+
+_EVENTS_OF_ORCA_46 = "Object:Announcement", "Object:AttributesChanged"
+"""The first event alone is not enough: Orca 45.0 and 45.1 register for it, but then fail to speak it."""
+
 
 def is_reader_active() -> bool:
     """Return whether a screen reader may be listening."""
     application = QApplication.instance()
     return QAccessible.isActive() or bool(application and application.property(_PAUSED))
+
+
+def reader_speaks_announcements() -> bool:
+    """Return whether a screen reader on Linux speaks Qt's announcements, as Orca does since version 46."""
+    from PySide6.QtDBus import QDBus, QDBusConnection, QDBusMessage  # noqa: PLC0415 - only needed with a reader on Linux
+
+    bus = QDBusConnection("a11y")  # Qt's own connection to screen readers
+    if not bus.isConnected():
+        return False
+    request = QDBusMessage.createMethodCall(
+        _REGISTRY, "/org/a11y/atspi/registry", _REGISTRY, "GetRegisteredEvents"
+    )
+    # PySide cannot unpack the structures in this response, but it can print them.
+    registered = repr(bus.call(request, QDBus.CallMode.Block, _REGISTRY_TIMEOUT_MS))
+    return all(event in registered for event in _EVENTS_OF_ORCA_46)
 
 
 @contextmanager

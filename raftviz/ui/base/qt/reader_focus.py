@@ -2,13 +2,21 @@
 
 Orca 43 ignores Qt's announcements, and discards notifications while it is busy. But it always speaks a
 new description of the focused object. So an announcement becomes this description until the focus moves.
+
+Later versions drop a description that resembles the previous one, so Orca 46 and later get Qt's
+announcement instead. If they got both, they would speak most texts twice.
 """
 
 from collections.abc import Hashable
 from functools import cache, partial
 
 from PySide6.QtCore import QDeadlineTimer, QObject, QTimer
-from PySide6.QtGui import QAccessible, QAccessibleEvent, QAccessibleInterface
+from PySide6.QtGui import (
+    QAccessible,
+    QAccessibleAnnouncementEvent,
+    QAccessibleEvent,
+    QAccessibleInterface,
+)
 from PySide6.QtWidgets import QAbstractItemView, QApplication, QMenuBar, QTabBar, QWidget
 from shiboken6 import isValid
 
@@ -18,7 +26,11 @@ from raftviz.ui.base.qt.accessibility import (
     ThingAccess,
     ViewAccess,
 )
-from raftviz.ui.base.qt.reader_events import is_reader_active, without_reader_events
+from raftviz.ui.base.qt.reader_events import (
+    is_reader_active,
+    reader_speaks_announcements,
+    without_reader_events,
+)
 
 _RESTING_MS = 1_000
 """After a widget gets the focus, Orca has this time to read it. It would speak an earlier text twice."""
@@ -100,13 +112,22 @@ class ReaderFocus(QObject):
         if not waiting:
             return
         text, focus = " ".join(text for _, text in waiting), QApplication.focusWidget()
-        if focus is None or isinstance(focus, _WITH_ITEMS) or QApplication.activePopupWidget():
+        if reader_speaks_announcements():
+            # Orca drops events that follow each other quickly, unless their source has the focus.
+            self._announce(focus or waiting[-1][0], text)
+        elif focus is None or isinstance(focus, _WITH_ITEMS) or QApplication.activePopupWidget():
             _show_notification(waiting[-1][0], text)
         elif self._thing is not None and self._thing.is_painted():
             self._thing.news = text
             _report_description(self._thing)
         else:
             self._describe(focus, text)
+
+    def _announce(self, widget: QWidget, text: str) -> None:
+        if self._thing is not None and not self._thing.is_painted():
+            self._leave()
+            _notify(QAccessible.queryAccessibleInterface(widget), QAccessible.Event.Focus)
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, text))
 
     def _describe(self, widget: QWidget, text: str) -> None:
         self._restore_description()

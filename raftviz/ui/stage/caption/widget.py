@@ -20,8 +20,9 @@ from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.wide_text import SENTENCE_END
+from raftviz.ui.base.qt.accessibility import ANNOUNCED
+from raftviz.ui.base.qt.announcements import set_spoken_description
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.text_wrap import shortened_to_fit
@@ -147,6 +148,7 @@ class Caption(QFrame):
         """Whether numbers stay in the line of their words, and a long text loses only whole sentences."""
         self.setObjectName("caption")
         self.setAccessibleName("Why")
+        self.setProperty(ANNOUNCED, "true")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self._sentence = _Sentence()
@@ -292,7 +294,7 @@ class Caption(QFrame):
     def _say(self, text: str) -> None:
         self._event_text = text
         steps = self._decision.line if self._decision is not None and not self._is_on_slide else ""
-        set_description(self, " ".join(filter(None, (text, self._silence, steps))))
+        set_spoken_description(self, " ".join(filter(None, (text, self._silence, steps))))
         self._arrange()
 
     def _arrange(self) -> None:

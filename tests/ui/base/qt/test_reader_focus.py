@@ -58,6 +58,27 @@ def sent(monkeypatch):
     return events
 
 
+@pytest.fixture
+def orca_46(monkeypatch):
+    monkeypatch.setattr("raftviz.ui.base.qt.reader_focus.reader_speaks_announcements", lambda: True)
+
+
+@pytest.mark.usefixtures("orca_46")
+def test_orca_46_gets_announcements_instead_of_descriptions(picture, sent):
+    picture.button.setFocus()
+    picture.say("Wrong.")
+    picture.say("Wrong.")
+    assert sent == [("Announcement", "Next", "")] * 2
+
+
+@pytest.mark.usefixtures("orca_46")
+def test_orca_46_leaves_a_vanished_object_before_an_announcement(picture, sent):
+    picture.select("S2")
+    picture.names = ("S1",)
+    picture.say("Correct.")
+    assert sent[1:] == [(kind, "Picture", "A link is cut.") for kind in ("Focus", "Announcement")]
+
+
 def test_waiting_texts_describe_the_focused_button(picture, sent):
     picture.button.setFocus()
     picture.say("Correct.", "Go on.")
