@@ -5,6 +5,8 @@ from functools import lru_cache
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.action_text import act_sentence
 from raftviz.core.explain.effect_text import is_unusual
 from raftviz.core.explain.facts import fact_sentence
@@ -18,7 +20,6 @@ from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
     Weight,
-    role_change,
 )
 from raftviz.core.session.waves import Wave, only_saves, wave_at, wave_reach
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
@@ -194,13 +195,8 @@ def short_wave_text(wave: Wave) -> Phrase:
 
 def hides_step_down(milestone: Milestone, record: Record) -> bool:
     """Return whether a leader has stepped down in an event whose milestone tells something else."""
-    before, after = record.before, record.after
-    return (
-        milestone.kind in (MilestoneKind.OVERWRITE, MilestoneKind.VIOLATION)
-        and isinstance(before, Host)
-        and isinstance(after, Host)
-        and role_change(before.server, after.server) is MilestoneKind.STEP_DOWN
-    )
+    tells_other = milestone.kind in (MilestoneKind.OVERWRITE, MilestoneKind.VIOLATION)
+    return tells_other and ChangeKind.STEP_DOWN in kinds_of(record)
 
 
 def milestone_line(

@@ -10,6 +10,7 @@ import attrs
 import msgspec
 from msgspec.structs import replace
 
+from raftviz.core.changes.detection import HEARTBEAT_IDS
 from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, replay_decision
 from raftviz.core.explain.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
 from raftviz.core.explain.guarantees import has_secret_bug
@@ -31,8 +32,6 @@ MARKS = {True: "✓ ", False: "✗ ", None: ""}
 
 _MOST_REPEATED = 4
 """The maximum number of steps of one rule. A server can execute hundreds of commands in one event."""
-
-_HEARTBEAT_IDS = {why.SEND_HEARTBEAT.id, why.HEAR_HEARTBEAT.id, why.NOTHING_NEW.id}
 
 _AFTER_STEP_DOWN = {why.IGNORE_LATE_ANSWER, why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE}
 """A server ignores a response after its higher term has made it a follower. Then this is not the result."""
@@ -126,7 +125,7 @@ def decision_line(moment: Moment) -> str:
     if record is None or record.part <= 0:
         return ""
     because = record.because
-    if len(because) == 1 and because[0].reason.id in _HEARTBEAT_IDS and not moment.variants:
+    if len(because) == 1 and because[0].reason.id in HEARTBEAT_IDS and not moment.variants:
         return ""
     decision = decision_at(moment)
     return "" if decision is None else decision.line

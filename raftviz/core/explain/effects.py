@@ -8,16 +8,15 @@ from collections.abc import Hashable, Iterable, Iterator
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
 from raftviz.core.explain.entry_words import MOST_NAMED
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.properties.commit_terms import covering_term, must_keep
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
-    deleted_entries,
     milestone_at,
-    newly_committed,
-    role_change,
 )
 from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.events import Delivered
@@ -26,7 +25,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry
-from raftviz.raft.server import Candidate, Follower, Leader
+from raftviz.raft.server import Leader
 
 _ONLY_MILESTONES = frozenset({
     MilestoneKind.ACTION, MilestoneKind.TIE, MilestoneKind.LOG_BEHIND,
@@ -167,30 +166,26 @@ def _effect(
     return Effect(kind, number, term, (record.part,), source, entries, by_leader, request)
 
 
+_KINDS = {
+    ChangeKind.WIN: MilestoneKind.WIN,
+    ChangeKind.ELECTION: MilestoneKind.CAMPAIGN,
+    ChangeKind.PRE_ELECTION: MilestoneKind.CAMPAIGN,
+    ChangeKind.STEP_DOWN: MilestoneKind.STEP_DOWN,
+    ChangeKind.GIVE_UP: MilestoneKind.STEP_DOWN,
+    ChangeKind.VOTE: MilestoneKind.VOTE,
+    ChangeKind.REPEATED_VOTE: MilestoneKind.VOTE,
+    ChangeKind.REDIRECT: MilestoneKind.DETOUR,
+    ChangeKind.DELETION: MilestoneKind.OVERWRITE,
+    ChangeKind.APPEND: MilestoneKind.APPEND,
+    ChangeKind.COPY: MilestoneKind.COPY,
+    ChangeKind.COMMIT: MilestoneKind.COMMIT,
+    ChangeKind.KNOWN_COMMIT: MilestoneKind.COMMIT,
+}
+
+
 def _of_server(branch: Branch, number: int) -> Iterator[Effect]:
-    record = branch[number]
-    if not (isinstance(record.before, Host) and isinstance(record.after, Host)):
-        return
-    old, new = record.before.server, record.after.server
-    unknown = record.before.unknown | record.after.unknown
-    if "role" not in unknown:
-        gives_up = isinstance(old.role, Candidate) and isinstance(new.role, Follower)
-        if kind := MilestoneKind.STEP_DOWN if gives_up else role_change(old, new):
-            yield _effect(kind, branch, number)
-    if record.has(why.GRANT_VOTE):
-        yield _effect(MilestoneKind.VOTE, branch, number)
-    if record.has(why.SEND_TO_LEADER):
-        yield _effect(MilestoneKind.DETOUR, branch, number)
-    if old.log is not new.log and unknown.isdisjoint(("log", "entries")):
-        if lost := deleted_entries(old, new):
-            yield _effect(MilestoneKind.OVERWRITE, branch, number, lost)
-        first = lost[0].index if lost else old.log.last_index + 1
-        if added := new.log.slice_with_compacted(first, new.log.last_index):
-            kind = MilestoneKind.APPEND if isinstance(new.role, Leader) else MilestoneKind.COPY
-            yield _effect(kind, branch, number, added)
-    known = new.log.slice_with_compacted(old.commit_index + 1, new.commit_index)
-    if known and "commit_index" not in unknown:
-        has_led = isinstance(new.role, Leader) or record.has(why.LEADER_COMMITS)
-        news = newly_committed(branch, number, old, new) if has_led else ()
-        commit = _effect(MilestoneKind.COMMIT, branch, number, news or known)
-        yield attrs.evolve(commit, by_leader=bool(news))
+    for change in changes_between(branch, number, number + 1):
+        if change.kind in _KINDS and (change.because or change.kind is not ChangeKind.VOTE):
+            effect = _effect(_KINDS[change.kind], branch, number, change.entries)
+            is_known = change.kind is ChangeKind.KNOWN_COMMIT
+            yield attrs.evolve(effect, by_leader=False) if is_known else effect

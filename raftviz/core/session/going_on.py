@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.changes.detection import shown_state
 from raftviz.core.session.client_retries import due_retries, keeps_asking
 from raftviz.core.session.due_timeouts import (
     all_get_heartbeats,
@@ -20,7 +21,7 @@ from raftviz.core.session.due_timeouts import (
 from raftviz.core.session.edits import dispatch_together
 from raftviz.core.session.leadership import working_leader
 from raftviz.core.session.moves import is_within_move
-from raftviz.core.session.news import matters, moments_ahead, shown_state, told_news
+from raftviz.core.session.news import matters, moments_ahead, told_news
 from raftviz.core.session.retries import failed_requests, is_repeated, sent_retries
 from raftviz.core.session.session import Session
 from raftviz.core.session.steps import is_heartbeat

@@ -6,6 +6,7 @@ from functools import partial
 from itertools import islice
 from operator import attrgetter
 
+from raftviz.core.changes.detection import HEARTBEAT_IDS
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, milestone_at
@@ -13,7 +14,6 @@ from raftviz.core.session.own_commands import own_request
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import carries_data
-from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 
 QUIET_HEARTBEATS = 4
 """After a milestone, background traffic is not told for this number of heartbeat intervals."""
@@ -30,8 +30,6 @@ MOST_STOPS = 40
 _REPLICATION = frozenset(
     {MilestoneKind.APPEND, MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY, MilestoneKind.COMMIT, MilestoneKind.CATCH_UP, MilestoneKind.REPAIR}
 )  # fmt: skip
-
-_HEARTBEATS = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id})
 
 _number = attrgetter("number")
 
@@ -68,7 +66,7 @@ class _Index(BranchIndex):
     def _note(self, number: int, record: Record) -> None:
         milestone = milestone_at(self._history, self.branch, number)
         if milestone is None:
-            is_routine = len(record.because) == 1 and record.because[0].reason.id in _HEARTBEATS
+            is_routine = len(record.because) == 1 and record.because[0].reason.id in HEARTBEAT_IDS
             if not is_routine or any(carries_data(flight.message) for flight in record.flights):
                 self.minor.append(number)
             return

@@ -2,7 +2,6 @@
 
 This one choice serves the chronicle, the sentence below the stage and the stops of a presentation. Heartbeats,
 responses that change nothing and the settings with which a lesson prepares its scene are no milestones.
-Most milestones are read from the state before and after an event, because recordings can lack reasons.
 """
 
 from collections.abc import Iterable
@@ -10,9 +9,12 @@ from enum import Enum, IntEnum, auto
 
 import msgspec
 
+from raftviz.core.changes.change import INTERRUPTIONS, Change, ChangeKind
+from raftviz.core.changes.context import changes_between, newly_committed
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.session.own_commands import own_request, request_of
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP, Client
+from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
@@ -23,7 +25,7 @@ from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse, NotLeader
 from raftviz.raft.quorum import is_quorum
-from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.raft.server import Leader, Server
 
 
 class Weight(IntEnum):
@@ -156,27 +158,27 @@ _ROUTINE = frozenset(
 )  # fmt: skip
 """Notable reasons that matter only together with a change of the state, or after an action."""
 
-_DATA_LOSS = (acts.Wipe, acts.RestoreBackup)
-
-_LOG_FIELDS = frozenset({"log", "entries"})
+_OF_ROLES = {
+    ChangeKind.WIN: (MilestoneKind.WIN, Weight.RESULT),
+    ChangeKind.ELECTION: (MilestoneKind.CAMPAIGN, Weight.STEP),
+    ChangeKind.PRE_ELECTION: (MilestoneKind.CAMPAIGN, Weight.STEP),
+    ChangeKind.STEP_DOWN: (MilestoneKind.STEP_DOWN, Weight.RESULT),
+}
 
 
 def milestone_at(history: History, branch: Branch, number: int) -> Milestone | None:
     """Return what matters about an event, or None if nothing does. Violations are not checked here."""
     record = branch[number]
-    event, before, after = record.event, record.before, record.after
-    found = None
+    event, found = record.event, None
     if type(event) is Lost:
         return _of_loss(branch, number, event)
-    if isinstance(after, Client):
-        found = _of_client(branch, number, record, after)
-    elif isinstance(after, Host) and isinstance(before, Host):
-        has_new_status = before.status is not after.status and "status" not in before.unknown
-        if has_new_status or (type(event) is Acted and type(event.act) in _DATA_LOSS):
-            return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
-        if before.server is not after.server:
-            found = _of_server(history, branch, number, before, after)
-        found = found or _of_reasons(branch, number, record)
+    changes = {change.kind: change for change in changes_of(record, number)}
+    if record.part < 0:
+        found = _of_client(branch, number, changes)
+    elif not INTERRUPTIONS.isdisjoint(changes):
+        return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
+    elif record.part and (changes or not record.because):
+        found = _of_server(history, branch, number, changes) or _of_reasons(branch, number, record)
         if found is not None and found.kind in (
             MilestoneKind.CAMPAIGN,
             MilestoneKind.VOTE,
@@ -193,15 +195,14 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
 def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
     """Return what else the chronicle tells about the event of a milestone, such as a commit."""
     record = branch[milestone.number]
-    before, after = record.before, record.after
-    if (
-        milestone.kind in (MilestoneKind.OTHER, MilestoneKind.STEP_DOWN)
-        and record.has(why.LEADER_COMMITS)
-        and isinstance(before, Host)
-        and isinstance(after, Host)
-        and (entries := newly_committed(branch, milestone.number, before.server, after.server))
-    ):
-        return [Milestone(milestone.number, MilestoneKind.COMMIT, Weight.DETAIL, entries=entries)]
+    if milestone.kind in (MilestoneKind.OTHER, MilestoneKind.STEP_DOWN):
+        for change in changes_between(branch, milestone.number, milestone.number + 1):
+            if change.kind is ChangeKind.COMMIT and change.because:
+                return [
+                    Milestone(
+                        change.number, MilestoneKind.COMMIT, Weight.DETAIL, None, change.entries
+                    )
+                ]
     is_of_command = milestone.kind in (MilestoneKind.APPEND, MilestoneKind.COMMIT)
     if is_of_command and record.has(extensions.APPEND_CONFIGURATION):
         return [Milestone(milestone.number, MilestoneKind.OTHER, Weight.TURN)]
@@ -241,18 +242,18 @@ def _of_loss(branch: Branch, number: int, event: Lost) -> Milestone | None:
     return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
 
 
-def _of_client(branch: Branch, number: int, record: Record, after: Client) -> Milestone | None:
-    old = record.before.operation if isinstance(record.before, Client) else None
-    if old is None and type(record.event) is not Acted:
+def _of_client(branch: Branch, number: int, changes: dict[ChangeKind, Change]) -> Milestone | None:
+    record, is_new = branch[number], ChangeKind.REQUEST in changes
+    if is_new and type(record.event) is not Acted:
         return None
-    request = own_request(branch, number + (old is None), after.id)
+    request = own_request(branch, number + is_new, record.part)
     if request is None:
         return None
-    if old is None:
+    if is_new:
         return Milestone(number, MilestoneKind.REQUEST, Weight.STEP, request)
-    if after.operation is None:
+    if ChangeKind.RESPONSE in changes:
         return Milestone(number, MilestoneKind.RESPONSE, Weight.RESULT, request)
-    if after.operation.attempts > old.attempts:
+    if ChangeKind.RETRY in changes:
         return Milestone(number, MilestoneKind.RETRY, Weight.STEP, request)
     is_news = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
     return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request) if is_news else None
@@ -289,76 +290,31 @@ def _carried_request(branch: Branch, number: int, record: Record) -> int | None:
 
 
 def _of_server(
-    history: History, branch: Branch, number: int, before: Host, after: Host
+    history: History, branch: Branch, number: int, changes: dict[ChangeKind, Change]
 ) -> Milestone | None:
-    old, new, unknown = before.server, after.server, before.unknown | after.unknown
-    has_new_log = old.log is not new.log and _LOG_FIELDS.isdisjoint(unknown)
-    if has_new_log and (lost := deleted_entries(old, new)):
-        requests = (request_of(branch, number, entry.command) for entry in lost)
+    if deletion := changes.get(ChangeKind.DELETION):
+        requests = (request_of(branch, number, entry.command) for entry in deletion.entries)
         request = next((request for request in requests if request is not None), None)
-        return Milestone(number, MilestoneKind.OVERWRITE, Weight.TURN, request, lost)
-    found = None
-    if "role" not in after.unknown and (kind := role_change(old, new)):
-        weight = Weight.STEP if kind is MilestoneKind.CAMPAIGN else Weight.RESULT
-        found = Milestone(number, kind, weight)
-    if found is None and new.commit_index > old.commit_index and "commit_index" not in unknown:
-        found = _of_commit(history, branch, number, old, new)
-    if found is None and has_new_log and new.log.last_index > old.log.last_index:
-        found = _of_new_entries(history, branch, number, old, new)
-    if found is not None and found.kind is not MilestoneKind.WIN:
-        # A change of the members, for example, matters more than the entry that contains it.
-        other = _of_reasons(branch, number, branch[number]) if found.entries else None
-        if other is not None and other.kind is MilestoneKind.OTHER and not found.is_own:
-            return other
-    return found
+        return Milestone(number, MilestoneKind.OVERWRITE, Weight.TURN, request, deletion.entries)
+    for role, (kind, weight) in _OF_ROLES.items():
+        if role in changes:
+            return Milestone(number, kind, weight)
+    found, commit = None, changes.get(ChangeKind.COMMIT)
+    if history.trusts_followers:
+        commit = commit or changes.get(ChangeKind.KNOWN_COMMIT)
+    if commit and (entries := newly_committed(commit, branch)):
+        request, entries, weight = _subject(history, branch, number, entries)
+        weight = Weight.RESULT if request is not None else weight
+        found = Milestone(number, MilestoneKind.COMMIT, weight, request, entries)
+    elif added := changes.get(ChangeKind.APPEND) or changes.get(ChangeKind.COPY):
+        found = _of_new_entries(history, branch, added)
+    # A change of the members, for example, matters more than the entry that contains it.
+    other = _of_reasons(branch, number, branch[number]) if found and not found.is_own else None
+    return other if other and other.kind is MilestoneKind.OTHER else found
 
 
-def deleted_entries(old: Server, new: Server) -> tuple[Entry, ...]:
-    """Return the entries that a server has deleted. Inside a snapshot, only its last index can show a conflict."""
-    last = old.log.last_index
-    if last < new.log.snapshot_index or new.log.term_at(last) == old.log.last_term:
-        return ()
-    end = new.log.snapshot_index
-    if end > old.log.snapshot_index and old.log.term_at(end) != new.log.term_at(end):
-        return old.log.slice(end, last)
-    return old.log.slice(old.log.last_common_index(new.log) + 1, last)
-
-
-def role_change(old: Server, new: Server) -> MilestoneKind | None:
-    """Return whether a server has started an election, has won, or has stopped leading."""
-    was, role = type(old.role), type(new.role)
-    if role is was and (new.current_term == old.current_term or role is PreCandidate):
-        return None
-    if role is Leader:
-        return MilestoneKind.WIN
-    if role in (Candidate, PreCandidate):
-        return MilestoneKind.CAMPAIGN
-    return MilestoneKind.STEP_DOWN if was is Leader else None
-
-
-def newly_committed(branch: Branch, number: int, old: Server, new: Server) -> tuple[Entry, ...]:
-    """Return the entries that a server commits in an event, and that no server has committed before."""
-    known = max(old.commit_index, branch.committed(number).last_index_in(new.log))
-    return new.log.slice_with_compacted(known + 1, new.commit_index)
-
-
-def _of_commit(
-    history: History, branch: Branch, number: int, old: Server, new: Server
-) -> Milestone | None:
-    can_commit = type(new.role) is Leader or history.trusts_followers
-    if not (can_commit and (entries := newly_committed(branch, number, old, new))):
-        return None
-    request, entries, weight = _subject(history, branch, number, entries)
-    weight = Weight.RESULT if request is not None else weight
-    return Milestone(number, MilestoneKind.COMMIT, weight, request, entries)
-
-
-def _of_new_entries(
-    history: History, branch: Branch, number: int, old: Server, new: Server
-) -> Milestone | None:
-    entries = new.log.slice_with_compacted(old.log.last_index + 1, new.log.last_index)
-    if not entries:
-        return None
+def _of_new_entries(history: History, branch: Branch, added: Change) -> Milestone | None:
+    number, entries, new = added.number, added.entries, added.server
     committed = branch.committed(number)
     commit = committed.event_of(entries[0].index, entries[0].term)
     if commit is not None:
@@ -368,11 +324,11 @@ def _of_new_entries(
             is_pending = committed.last_index_in(new.log) < entries[-1].index
             request = _carried_request(branch, number, branch[number]) if is_pending else None
             return Milestone(number, MilestoneKind.CATCH_UP, Weight.STEP, request, entries)
-        entries = entries[max(0, committed.last_index_in(new.log) - old.log.last_index) :]
+        entries = newly_committed(added, branch)
         if not entries:
             return None
     request, entries, weight = _subject(history, branch, number, entries)
-    if type(new.role) is Leader:
+    if added.kind is ChangeKind.APPEND:
         return Milestone(number, MilestoneKind.APPEND, weight, request, entries)
     index, term = entries[-1].index, entries[-1].term
     hosts = [*history.hosts_at(branch, number + 1).values()]

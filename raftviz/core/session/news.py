@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.changes.detection import UNSEEN, kinds_of
 from raftviz.core.properties.time_limits import max_election_us
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import MilestoneKind, milestone_at
@@ -187,29 +188,14 @@ def _has_effect(last: Record, moment: Moment) -> bool:
 
 
 def _changes_state(record: Record, moment: Moment) -> bool:
-    before, after = record.before, record.after
-    if isinstance(before, Client) and isinstance(after, Client):
-        is_response = isinstance(record.event, Delivered) and before.operation is not None
-        return is_response or before.operation != after.operation
-    if not (isinstance(before, Host) and isinstance(after, Host)):
-        return before != after
-    old, new = before.server, after.server
-    if is_notable(record) or (old is not new and shown_state(old) != shown_state(new)):
+    event, before, kinds = record.event, record.before, kinds_of(record)
+    if kinds and (not kinds <= UNSEEN or (record.part > 0 and is_notable(record))):
         return True
-    if not (isinstance(record.event, Delivered) and isinstance(old.role, Leader)):
+    if not isinstance(event, Delivered):
         return False
-    return _counts(record.event.flight, old, moment)
-
-
-def shown_state(server: Server) -> tuple[object, ...]:
-    """Return the state of a server, without what a leader notes about its followers."""
-    role, log = server.role, server.log
-    return (
-        Leader if isinstance(role, Leader) else role,
-        (server.current_term, server.voted_for),
-        (log.snapshot_index, log.last_index, log.last_term),
-        (server.commit_index, server.last_applied),
-    )
+    if isinstance(before, Client):
+        return before.operation is not None
+    return isinstance(before, Host) and _counts(event.flight, before.server, moment)
 
 
 def _awaits_other_followers(moment: Moment) -> bool:

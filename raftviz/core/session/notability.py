@@ -5,12 +5,12 @@ Playback is slower at notable events. Which events are told in words, ``mileston
 
 from enum import IntEnum
 
+from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Part, Record
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.history import Record
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES, START_AFTER_PRE_VOTES, TAKE_OVER
 from raftviz.raft.reasons import LEADER_COMMITS, SEND_HEARTBEAT, START_ELECTION, WIN_ELECTION
-from raftviz.raft.server import role_name
 
 
 class Notability(IntEnum):
@@ -43,29 +43,27 @@ _LEVELS = {
     ASK_PRE_VOTES.id: Notability.ROUTINE,
 }
 
+_OF_ROLE_OR_COMMIT = {
+    *NEW_ROLES,
+    ChangeKind.COMMIT,
+    ChangeKind.KNOWN_COMMIT,
+    ChangeKind.COMMIT_INDEX,
+}
+
 
 def notability(record: Record) -> Notability:
     """Return how notable an event is. Violations of properties are not checked here."""
     if isinstance(record.event, Acted):
         return Notability.ACTION
-    level = _host_change(record.before, record.after)
+    kinds = kinds_of(record)
+    if kinds & INTERRUPTIONS:
+        return Notability.ACTION
+    level = Notability.CHANGE if kinds & _OF_ROLE_OR_COMMIT else Notability.ROUTINE
     for because in record.because:
         reason = because.reason
         if reason.notable or reason.id in _LEVELS:
             level = max(level, _LEVELS.get(reason.id, Notability.CHANGE))
     return level
-
-
-def _host_change(before: Part | None, after: Part) -> Notability:
-    if not isinstance(before, Host) or not isinstance(after, Host):
-        return Notability.ROUTINE
-    if before.status is not after.status:
-        return Notability.ACTION
-    was, now = before.server, after.server
-    is_changed = was.commit_index != now.commit_index or (
-        type(was.role) is not type(now.role) and role_name(was) != role_name(now)
-    )
-    return Notability.CHANGE if is_changed else Notability.ROUTINE
 
 
 def is_notable(record: Record) -> bool:

@@ -13,8 +13,9 @@ from typing import NamedTuple
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import deleted_entries
 from raftviz.core.session.news import (
     ends_short_write,
     has_news,
@@ -25,15 +26,15 @@ from raftviz.core.session.news import (
 from raftviz.core.session.retries import request_of, shows_retry
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import ALREADY_DURABLE
-from raftviz.raft.server import Leader
 
 _MOST_BETWEEN = 3
 """After this number of other events for each server, a message is too late for its wave.
 
 A round of heartbeats has two events for each server.
 """
+
+_RESULTS = {ChangeKind.WIN, ChangeKind.COMMIT, ChangeKind.STEP_DOWN, ChangeKind.DELETION}
 
 _Source = tuple[int, str]
 """The number of the event that has caused a wave, and which of its effects the wave contains."""
@@ -140,7 +141,7 @@ def _joins(news: _News, following: _News, moment: Moment, violating: Collection[
     if isinstance(following.record.event, Wrote) and following.record.cause == number:
         return True
     decision = moment.branch[record.cause] if ends_short_write(record, moment) else record
-    return not (_is_result(record) or _is_result(decision))
+    return _RESULTS.isdisjoint(kinds_of(record) | kinds_of(decision))
 
 
 def only_saves(record: Record) -> bool:
@@ -171,17 +172,6 @@ def _source(number: int, record: Record, moment: Moment) -> _Source:
 def _is_by_user(record: Record) -> bool:
     event = record.event
     return isinstance(event, Acted) or (isinstance(event, Lost) and event.why == "dropped")
-
-
-def _is_result(record: Record) -> bool:
-    """Return whether a server wins, commits as the leader, steps down or deletes entries."""
-    if not (isinstance(record.before, Host) and isinstance(record.after, Host)):
-        return False
-    old, new = record.before.server, record.after.server
-    leads = isinstance(new.role, Leader)
-    if leads != isinstance(old.role, Leader) or (leads and new.commit_index > old.commit_index):
-        return True
-    return old.log is not new.log and bool(deleted_entries(old, new))
 
 
 def wave_reach(moment: Moment) -> int:

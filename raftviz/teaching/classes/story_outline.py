@@ -9,10 +9,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from raftviz.core.session.milestones import Milestone, MilestoneKind, role_change
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.history import Branch, Record
-from raftviz.core.sim.host import Host
 
 _RESULTS = (
     MilestoneKind.ACTION,
@@ -36,13 +37,7 @@ def user_actions(branch: Branch, first: int, last: int) -> list[int]:
 
 def steps_down(record: Record) -> bool:
     """Return whether a message deposes a leader. The event's milestone can be another one, such as an overwrite."""
-    before, after = record.before, record.after
-    return (
-        isinstance(record.event, Delivered)
-        and isinstance(before, Host)
-        and isinstance(after, Host)
-        and role_change(before.server, after.server) is MilestoneKind.STEP_DOWN
-    )
+    return isinstance(record.event, Delivered) and ChangeKind.STEP_DOWN in kinds_of(record)
 
 
 def outcomes(branch: Branch, milestones: Sequence[Milestone], actions: Sequence[int]) -> set[int]:

@@ -2,11 +2,11 @@
 
 import pytest
 
+from raftviz.core.changes.detection import shown_state
 from raftviz.core.explain.outcomes import event_headline
 from raftviz.core.session import going_on
 from raftviz.core.session.going_on import go_on, standstill
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import shown_state
 from raftviz.core.session.waves import ends_wave
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import Delivered, TimedOut

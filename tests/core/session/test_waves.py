@@ -2,9 +2,10 @@
 
 import pytest
 
+from raftviz.core.changes.detection import shown_state
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.news import is_news, shown_state
+from raftviz.core.session.news import is_news
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import Acted, Delivered, TimedOut
 from raftviz.core.sim.staging import Staging

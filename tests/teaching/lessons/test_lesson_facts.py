@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from raftviz.core.changes.detection import deleted_entries
 from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.message_words import message_words
@@ -11,7 +12,7 @@ from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import MilestoneKind, deleted_entries
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions.types import Request
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT

@@ -2,13 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.effects import Effect, effects_since, holders, is_uncounted_copy, merged
 from raftviz.core.explain.moves.story_voice import StoryClause, StoryVoice, story_sentences
 from raftviz.core.explain.moves.titles import loses_message, move_title
 from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in
 from raftviz.core.explain.visible_harm import entry_name, ticket_words
-from raftviz.core.session.milestones import MilestoneKind, deleted_entries
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.decisions.decision import COMMIT, DELETE, EXECUTE, KEEP, SAVE
@@ -255,9 +257,9 @@ class _StoryTeller:
         voice, server = self._voice, self._records[0][1].part
         clause = voice.clause(server, *_OF_SERVER[type(act)])
         yield clause if isinstance(act, acts.Restart | acts.Compact) else voice.bad_luck(clause)
-        old, new = (moment.state.hosts[server].server for moment in (self._before, self._after))
-        if lost := deleted_entries(old, new):
-            yield voice.clause(server, "lose", entry_names(lost))
+        for change in changes_of(self._records[0][1]):
+            if change.kind is ChangeKind.LOST_ENTRIES:
+                yield voice.clause(server, "lose", entry_names(change.entries))
 
     def _election(self, move: acts.ExchangeMove) -> Iterator[StoryClause]:
         """Tell how a candidate asks for votes, unless it wins at once."""

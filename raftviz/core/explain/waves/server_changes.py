@@ -2,10 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
+from raftviz.core.changes.change import NEW_ROLES, ChangeKind
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.effects import Effect, is_retry
 from raftviz.core.explain.entry_words import distinct_entries_words
 from raftviz.core.explain.waves.statements import ChangedField, WaveStatement
-from raftviz.core.session.milestones import MilestoneKind, deleted_entries
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -23,34 +25,33 @@ class ServerChanges:
         self._record = record = end.branch[number]
         assert isinstance(record.before, Host)
         assert isinstance(record.after, Host)
-        self._old, self._new = old, new = record.before.server, record.after.server
-        self._disk = end.history.host_at(end.branch, new.id, end.count).disk.durable
+        self._old, self._new = record.before.server, record.after.server
+        self._disk = end.history.host_at(end.branch, record.part, end.count).disk.durable
         self._source = record.event.flight.source if isinstance(record.event, Delivered) else 0
-        self.deleted = deleted_entries(old, new)
-        first = self.deleted[0].index if self.deleted else old.log.last_index + 1
-        is_installed = record.has(why.INSTALL, why.INSTALL_AND_DELETE)
-        self.appended = (
-            () if is_installed else new.log.slice_with_compacted(first, new.log.last_index)
-        )
+        self._changes = changes_of(record, number)
+        entries = {change.kind: change.entries for change in self._changes}
+        self.deleted = entries.get(ChangeKind.DELETION, ())
+        self.appended = entries.get(ChangeKind.APPEND) or entries.get(ChangeKind.COPY, ())
         self.values = dict(self._changed_values())
         """All that has changed."""
 
     def _changed_values(self) -> Iterator[tuple[ChangedField, object]]:
-        old, new = self._old, self._new
-        if role_name(old) != role_name(new):
-            yield "role", role_name(new)
-        if old.current_term != new.current_term:
-            yield "term", new.current_term
-        if new.voted_for and (old.current_term, old.voted_for) != (new.current_term, new.voted_for):
-            yield "vote", new.voted_for
-        if self.deleted:
-            yield "deleted", self.deleted[0].index
-        if self.appended:
-            yield "appended", self.appended[-1].index
-        if old.log.snapshot_index != new.log.snapshot_index:
-            yield "snapshot", new.log.snapshot_index
-        if old.commit_index != new.commit_index:
-            yield "commit", new.commit_index
+        for change in self._changes:
+            match change.kind:
+                case kind if kind in NEW_ROLES and role_name(self._old) != role_name(self._new):
+                    yield "role", role_name(self._new)
+                case ChangeKind.TERM | ChangeKind.LOST_TERM:
+                    yield "term", change.term
+                case ChangeKind.VOTE | ChangeKind.OWN_VOTE | ChangeKind.KEPT_VOTE:
+                    yield "vote", change.value
+                case ChangeKind.DELETION:
+                    yield "deleted", change.entries[0].index
+                case ChangeKind.APPEND | ChangeKind.COPY:
+                    yield "appended", change.entries[-1].index
+                case ChangeKind.INSTALL | ChangeKind.SNAPSHOT:
+                    yield "snapshot", change.value
+                case ChangeKind.COMMIT | ChangeKind.KNOWN_COMMIT | ChangeKind.COMMIT_INDEX:
+                    yield "commit", change.value
 
     def telling(self, *fields: ChangedField) -> dict[ChangedField, object]:
         """Return the changes of these fields."""

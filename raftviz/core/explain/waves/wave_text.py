@@ -8,6 +8,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
 from raftviz.core.explain.effect_text import is_unusual
 from raftviz.core.explain.entry_words import distinct_entries_words
 from raftviz.core.explain.milestone_text import milestone_words
@@ -21,7 +23,6 @@ from raftviz.core.session.milestones import (
     MilestoneKind,
     Weight,
     milestone_at,
-    newly_committed,
 )
 from raftviz.core.session.retries import REQUESTS
 from raftviz.core.session.waves import Wave, only_saves
@@ -255,9 +256,8 @@ def _commit(moment: Moment) -> Phrase:
     """Say what a leader has counted and committed. Return nothing if the reason itself says more."""
     number, branch = moment.count - 1, moment.branch
     record = branch[number]
-    assert isinstance(record.before, Host)
-    assert isinstance(record.after, Host)
-    entries = newly_committed(branch, number, record.before.server, record.after.server)
+    changes = changes_between(branch, number, number + 1)
+    entries = next((change.entries for change in changes if change.kind is ChangeKind.COMMIT), ())
     if not entries or is_unusual(record, moment):
         return NOTHING_SAID
     commit = Milestone(number, MilestoneKind.COMMIT, Weight.RESULT, entries=entries)
