@@ -414,7 +414,7 @@
       board.put(symbols[3], cursor);
     }
 
-    /** The resting point, if the page has stopped here by itself. See raftviz/core/explain/point.py. */
+    /** The resting point, if the page has stopped here by itself. See raftviz/core/explain/captions/point.py. */
     get point() {
       return isAtRest && !playing ? this.rests[this.count] : undefined;
     }

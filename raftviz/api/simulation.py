@@ -246,7 +246,7 @@ class Simulation:
         return self._events.copy()
 
     def _event(self, number: int) -> EventRow:
-        from raftviz.core.explain.outcomes import headline
+        from raftviz.core.explain.events.outcomes import headline
 
         record, naming = self._session.branch[number], self._session.history.naming
         return event_row(record, naming, headline(record, naming).sentence)

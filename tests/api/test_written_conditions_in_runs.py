@@ -7,8 +7,8 @@ import attrs
 import pytest
 
 import raftviz
-from raftviz.core.explain.decision_steps import decision_line
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.decisions.decision_steps import decision_line
+from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.core.sim.history import History, Moment

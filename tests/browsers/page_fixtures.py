@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import attrs
 import pytest
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock

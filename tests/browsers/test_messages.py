@@ -5,7 +5,7 @@ import random
 import pytest
 from selenium.webdriver import Keys
 
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of

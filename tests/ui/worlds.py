@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import attrs
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import LIVENESS, Violation
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform

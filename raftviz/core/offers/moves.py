@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.explain.moves.election import ShownElection, election_at
+from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.findings.election import ShownElection, election_at
 from raftviz.core.explain.moves.titles import move_title, needs_snapshot
 from raftviz.core.offers.clients import repetition
 from raftviz.core.offers.offer import Offer, offer_of

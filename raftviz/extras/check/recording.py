@@ -10,7 +10,7 @@ from itertools import takewhile
 
 import attrs
 
-from raftviz.core.explain.subject import MISTAKE
+from raftviz.core.explain.events.subject import MISTAKE
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.entries import Entries

@@ -11,7 +11,7 @@ from itertools import chain
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader

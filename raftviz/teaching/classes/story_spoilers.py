@@ -1,6 +1,6 @@
 """Decide whether the sentence of a story's step can give away the answer to a later question."""
 
-from raftviz.core.explain.milestone_text import milestone_words
+from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.session.milestone_index import Milestones
 from raftviz.core.session.milestones import MilestoneKind as Kind
 from raftviz.core.session.moves import last_move

@@ -6,11 +6,11 @@ from itertools import chain, pairwise, zip_longest
 
 import attrs
 
-from raftviz.core.explain.action_text import ACTION_LABEL
-from raftviz.core.explain.milestone_text import milestone_words
+from raftviz.core.explain.captions.point import event_point, point_at, state_point
+from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.moves.result_text import MoveResult, with_step_down
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.point import event_point, point_at, state_point
+from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after

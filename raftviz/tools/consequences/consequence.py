@@ -5,7 +5,7 @@ from typing import Literal
 
 import attrs
 
-from raftviz.core.explain.receipts import receipts_at, tickets_for_one_seat
+from raftviz.core.explain.findings.receipts import receipts_at, tickets_for_one_seat
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.decisions import answering

@@ -5,7 +5,7 @@ from functools import partial
 
 import attrs
 
-from raftviz.core.explain.visible_harm import ticket_words
+from raftviz.core.explain.harms.visible_harm import ticket_words
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.clients.client import Operation
 from raftviz.core.sim.decisions.decision import COMMIT, SAVE, OpenDecision

@@ -1,6 +1,6 @@
 """Continue a harm between two leaders until both have sold the same seat, so that the tickets show it."""
 
-from raftviz.core.explain.receipts import receipts_at, tickets_for_one_seat
+from raftviz.core.explain.findings.receipts import receipts_at, tickets_for_one_seat
 from raftviz.tools.consequences.attempts import leads
 from raftviz.tools.consequences.future import HARMS, Future
 from raftviz.tools.consequences.move_attempts import commit_next_command

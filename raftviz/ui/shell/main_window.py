@@ -269,7 +269,7 @@ class MainWindow(WindowParts):
 
     def _ask_of_last(self, broken: bool) -> None:  # noqa: FBT001 - a slot
         """Explain the last event. If ``broken`` is True, explain the property that this event violated."""
-        from raftviz.core.explain.outcomes import explained_count
+        from raftviz.core.explain.events.outcomes import explained_count
         from raftviz.core.session.selection import PickedEvent
 
         if broken:

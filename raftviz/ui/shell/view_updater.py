@@ -11,7 +11,7 @@ from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.shell.window_parts import WindowParts
 
 if TYPE_CHECKING:
-    from raftviz.core.explain.point import StagePoint
+    from raftviz.core.explain.captions.point import StagePoint
     from raftviz.core.properties.properties import Violation
 
 

@@ -8,7 +8,7 @@ from PySide6.QtCore import QPointF, QRectF, QSize, QVariantAnimation
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import Picked, PickedEntry, server_of

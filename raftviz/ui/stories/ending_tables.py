@@ -3,8 +3,8 @@
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.harm import Harm
-from raftviz.core.explain.receipts import tickets_for_one_seat
+from raftviz.core.explain.findings.receipts import tickets_for_one_seat
+from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
 from raftviz.system.word_lists import listed

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.compare.leaderless_time import LeaderlessTime
-from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms

@@ -2,7 +2,7 @@
 
 import re
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.explain.moments import moments

@@ -1,6 +1,6 @@
 """Reads the lines of the chronicle of a session or a script."""
 
-from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.history.chronicle import Chronicle
 from tests.core.session.sample_runs import played
 
 

@@ -4,11 +4,15 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.message_words import decision_of, message_words
-from raftviz.core.explain.moves.election import clock_election
-from raftviz.core.explain.outcomes import explained_count, milestone_headline, moment_headline
+from raftviz.core.explain.events.outcomes import (
+    explained_count,
+    milestone_headline,
+    moment_headline,
+)
+from raftviz.core.explain.findings.election import clock_election
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment

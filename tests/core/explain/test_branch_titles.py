@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.branch_titles import branch_title
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.session.undo import Edit
 from raftviz.core.sim.actions.action import MessageSelector
 from raftviz.core.sim.actions.types import Crash, Drop, Partition, Request

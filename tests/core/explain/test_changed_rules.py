@@ -4,8 +4,8 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.decision_steps import decision_line
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.decisions.decision_steps import decision_line
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment

@@ -5,8 +5,8 @@ import random
 import attrs
 import pytest
 
-from raftviz.core.explain.chronicle import EARLIER, MOST_LINES, Chronicle
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.history.chronicle import EARLIER, MOST_LINES, Chronicle
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind

@@ -5,8 +5,8 @@ from random import Random
 import attrs
 import pytest
 
-from raftviz.core.explain.effect_text import EffectText
-from raftviz.core.explain.effects import effects_since, merged
+from raftviz.core.explain.findings.effects import effects_since, merged
+from raftviz.core.explain.wordings.effect_text import EffectText
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move

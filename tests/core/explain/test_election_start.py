@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.election_start import election_start, is_win, leader_at, win_of
+from raftviz.core.explain.findings.election_start import election_start, is_win, leader_at, win_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment

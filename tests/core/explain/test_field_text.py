@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.compare.state_differences import StateField
-from raftviz.core.explain.field_text import value_words
+from raftviz.core.explain.wordings.field_text import value_words
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.units import ms
 from raftviz.raft.addresses import STANDARD_NAMING

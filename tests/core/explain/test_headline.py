@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Record

@@ -6,9 +6,9 @@ from random import Random
 import attrs
 import pytest
 
+from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_page
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.hidden_ideas import shown_headline, shown_page
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent

@@ -8,9 +8,9 @@ import pytest
 
 from raftviz.core.analysis.answers import answers_at, fate_at
 from raftviz.core.analysis.clusters import NoPositionError
+from raftviz.core.explain.captions.point import event_point, point_at
 from raftviz.core.explain.majorities.elections import defeat_argument
 from raftviz.core.explain.majorities.entries import safety_argument
-from raftviz.core.explain.point import event_point, point_at
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.details import USUAL_DETAILS

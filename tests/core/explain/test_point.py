@@ -2,10 +2,10 @@
 
 import attrs
 
-from raftviz.core.explain.action_text import ACTION_LABEL
-from raftviz.core.explain.entry_words import entries_words
-from raftviz.core.explain.point import point_at, resting_point, shown_point
-from raftviz.core.explain.still_true import is_still_true
+from raftviz.core.explain.captions.point import point_at, resting_point, shown_point
+from raftviz.core.explain.findings.still_true import is_still_true
+from raftviz.core.explain.wordings.action_text import ACTION_LABEL
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.sim.actions.types import Crash

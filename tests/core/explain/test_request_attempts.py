@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.request_attempts import MOST_ATTEMPTS
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.request_attempts import MOST_ATTEMPTS
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment

@@ -2,9 +2,9 @@
 
 import pytest
 
-from raftviz.core.explain.conflicts import harm_at
-from raftviz.core.explain.copy_tally import why_uncommitted
-from raftviz.core.explain.point import event_point
+from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import check_liveness
 from raftviz.core.properties.properties import Violation, harmful

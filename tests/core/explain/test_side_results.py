@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import moment_headline
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
 
 UNAWARE = f"{COMMITTED}; crash S1; elect S2 with S3 S4; copy S2 -> S3 S4 S5"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.outcomes import silence
+from raftviz.core.explain.events.outcomes import silence
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name

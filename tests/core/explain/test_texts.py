@@ -6,7 +6,7 @@ One golden file contains them all, so that a new wording changes no other test.
 import re
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import (
     PickedEvent,

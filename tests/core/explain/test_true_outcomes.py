@@ -2,9 +2,9 @@
 
 import pytest
 
-from raftviz.core.explain.chronicle import Chronicle
+from raftviz.core.explain.events.outcomes import headline
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.titles import move_title, played_title
-from raftviz.core.explain.outcomes import headline
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.copy_tally import why_uncommitted
+from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.split_vote import split_votes

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.vote_states import Votes
+from raftviz.core.explain.findings.vote_states import Votes
 from tests.core.sim.whiteboards import board
 
 

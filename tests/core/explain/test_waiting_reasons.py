@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain import waiting_clients as waiting
+from raftviz.core.explain.wordings import waiting_clients as waiting
 from raftviz.core.session.session import Session
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.units import ms

@@ -2,9 +2,9 @@
 
 import pytest
 
-from raftviz.core.explain.point import shown_point
-from raftviz.core.explain.waves.server_changes import ServerChanges
-from raftviz.core.explain.waves.wave_text import wave_statements
+from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.events.wave_text import wave_statements
+from raftviz.core.explain.wordings.server_changes import ServerChanges
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import role_name
 from tests.core.session.stepped_runs import led, presses, random_steps

@@ -9,7 +9,7 @@ import random
 import sys
 from collections import Counter
 
-from raftviz.core.explain.receipts import receipts_at, rival_receipts
+from raftviz.core.explain.findings.receipts import receipts_at, rival_receipts
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.possible_moves import election_attempts, next_request, reachable

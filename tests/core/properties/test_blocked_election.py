@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.outcomes import protection_note
+from raftviz.core.explain.events.outcomes import protection_note
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.scenario.report import as_json, summary
 from tests.core.properties.sticky_follower import CUTS, sticky_run

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.effects import effects_since, is_uncounted_copy
+from raftviz.core.explain.findings.effects import effects_since, is_uncounted_copy
 from raftviz.core.properties.properties import COMMITTED_ENTRIES_KEPT, LEADER_COMPLETENESS
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

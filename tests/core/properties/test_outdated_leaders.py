@@ -2,8 +2,8 @@
 
 import pytest
 
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.properties import monotonicity
 from raftviz.core.properties.properties import COMMITTED_ENTRIES_KEPT
 from raftviz.core.scenario.condition_parser import parse_condition

@@ -7,9 +7,9 @@ from itertools import zip_longest
 import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.event_text import event_sentence
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.report import host_line

@@ -3,10 +3,10 @@
 import pytest
 
 from raftviz.core.compare.state_differences import StateField
-from raftviz.core.explain.bug_text import title_of
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.field_text import field_words, value_words, whose_words
 from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.wordings.field_text import field_words, value_words, whose_words
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES as BOOK
 from raftviz.core.reference.variant_pages import (

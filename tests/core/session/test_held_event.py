@@ -1,6 +1,6 @@
 """Tests of which event *History* explains during playback and while the session is paused."""
 
-from raftviz.core.explain.still_true import is_outdated
+from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestones import MilestoneKind

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.still_true import is_outdated
+from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, SpeedLimits, speed_at
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestone_index import MOST_STOPS

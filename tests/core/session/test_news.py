@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.changes.detection import shown_state
-from raftviz.core.explain.outcomes import event_headline
+from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.session import going_on
 from raftviz.core.session.going_on import go_on, standstill
 from raftviz.core.session.milestone_index import moment_after

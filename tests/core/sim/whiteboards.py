@@ -1,6 +1,6 @@
 """Sessions on the whiteboard, written as moves with semicolons between them."""
 
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

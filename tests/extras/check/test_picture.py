@@ -6,8 +6,8 @@ import attrs
 import msgspec
 import pytest
 
-from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.extras.check.cluster.cluster_transcript import with_stopped_server
 from raftviz.extras.check.recording import recording_of

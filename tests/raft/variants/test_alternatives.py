@@ -4,7 +4,7 @@ import inspect
 
 import pytest
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.reference.variant_pages import description_parts, sources_of
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.rules import RULES

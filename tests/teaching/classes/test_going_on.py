@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
 from raftviz.core.session.ways_on import NEXT_WRITE, WITH_OPTION

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain import decision_text
+from raftviz.core.explain.decisions import decision_text
 from raftviz.teaching.classes import page_topics
 from raftviz.teaching.classes.page_topics import PageTopic
 from raftviz.teaching.lessons.model.questions import DecisionQuestion

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.actions.types import Elect
 from raftviz.teaching.lessons.running.runner import LessonRun

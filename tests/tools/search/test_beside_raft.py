@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.tools.search.beside_raft import RAFT, scenario_beside_raft

@@ -8,7 +8,7 @@ from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.election_start import is_win, leader_at
+from raftviz.core.explain.findings.election_start import is_win, leader_at
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.edits import add_bookmark

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.conflicts import harm_at
+from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.stage.model.clients import client_state

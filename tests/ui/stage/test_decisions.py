@@ -8,8 +8,8 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
-from raftviz.core.explain.decision_text import arrival_text
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.decisions.decision_text import arrival_text
+from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy.viewpoint import as_seen

@@ -13,7 +13,7 @@ import pytest
 from PySide6.QtCore import QPointF, QRect, QRectF
 from PySide6.QtGui import QFontMetricsF, QImage, QPainter
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.details import LEVELS, USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy

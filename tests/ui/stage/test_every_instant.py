@@ -8,8 +8,8 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.core.explain.captions.point import event_point
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.point import event_point
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.core.sim.history import Moment

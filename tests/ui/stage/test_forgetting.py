@@ -8,7 +8,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.cluster import Options

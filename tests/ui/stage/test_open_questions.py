@@ -7,9 +7,9 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.subject import subject_of
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED

@@ -7,8 +7,8 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.core.explain.harm import Harm
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy

@@ -3,8 +3,8 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.point import resting_point
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session

@@ -4,11 +4,11 @@ from itertools import combinations
 
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.explain.captions.point import event_point
 from raftviz.core.explain.causes.selected_event import event_of
+from raftviz.core.explain.findings.vote_states import votes_for
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.point import event_point
-from raftviz.core.explain.vote_states import votes_for
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session import selection
 from raftviz.core.sim.details import LEVELS

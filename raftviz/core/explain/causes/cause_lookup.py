@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.core.explain.causes.fact_index import LEADER, STATUSES, EventFacts
-from raftviz.core.explain.event_text import entry_content
-from raftviz.core.explain.guarantees import has_secret_bug
+from raftviz.core.explain.findings.guarantees import has_secret_bug
+from raftviz.core.explain.wordings.event_text import entry_content
 from raftviz.core.sim.events import Delivered, Event, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host, Status

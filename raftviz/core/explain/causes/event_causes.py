@@ -9,15 +9,15 @@ state, come last.
 
 from collections.abc import Callable, Iterator
 
-from raftviz.core.explain import election_causes as elections
+from raftviz.core.explain.causes import election_causes as elections
 from raftviz.core.explain.causes import extension_causes as extensions
 from raftviz.core.explain.causes import message_causes as messages
 from raftviz.core.explain.causes import replication_causes as replication
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.explain.causes.fact_index import EventFacts
-from raftviz.core.explain.clauses import join_clauses
-from raftviz.core.explain.event_text import message_words, timer_words
-from raftviz.core.explain.outcomes import outcome
+from raftviz.core.explain.events.outcomes import outcome
+from raftviz.core.explain.wordings.clauses import join_clauses
+from raftviz.core.explain.wordings.event_text import message_words, timer_words
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
-from raftviz.core.explain.election_causes import start_election
+from raftviz.core.explain.causes.election_causes import start_election
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of

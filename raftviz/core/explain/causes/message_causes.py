@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup
-from raftviz.core.explain.event_text import flight_words
+from raftviz.core.explain.wordings.event_text import flight_words
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.events import Acted, Delivered, Lost

@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.fact_index import Key
-from raftviz.core.explain.message_words import decision_of
+from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.session.selection import (
     PickedEntry,
     PickedField,

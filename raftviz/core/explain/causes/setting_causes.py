@@ -5,8 +5,8 @@ from itertools import islice
 
 from raftviz.core.explain.causes.cause_lookup import Cause
 from raftviz.core.explain.causes.fact_index import EventFacts
-from raftviz.core.explain.decision_replay import replay_decision
-from raftviz.core.explain.setting_text import differences_at
+from raftviz.core.explain.decisions.decision_replay import replay_decision
+from raftviz.core.explain.wordings.setting_text import differences_at
 from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Wrote
 from raftviz.core.sim.history import Moment, Record

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Collection
 
 from raftviz.core.analysis.defeats import may_gain_by_messages, may_win_anyway, may_win_term
-from raftviz.core.explain.entry_words import entries_words
-from raftviz.core.explain.guarantees import guarantees_hold
+from raftviz.core.explain.findings.election import election_at, granting_voters
+from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.majorities.argument import (
     Argument,
     ServerGroup,
@@ -14,7 +14,7 @@ from raftviz.core.explain.majorities.argument import (
     newer_log_clause,
     premises_of,
 )
-from raftviz.core.explain.moves.election import election_at, granting_voters
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment

@@ -1,7 +1,6 @@
 """Why a safe entry can never be lost. The solver decides this, and not the number of copies (Figure 8)."""
 
 from raftviz.core.analysis.answers import guard_at
-from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.majorities.argument import (
     Argument,
     ServerGroup,
@@ -11,6 +10,7 @@ from raftviz.core.explain.majorities.argument import (
     premises_of,
 )
 from raftviz.core.explain.majorities.elections import holders_group
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.selection import PickedCommit, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log

@@ -2,7 +2,12 @@
 
 from raftviz.core.analysis.defeats import votes_in_flight
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.explain.moves.election import Prospect, ShownElection, missing_voters, other_vote
+from raftviz.core.explain.findings.election import (
+    Prospect,
+    ShownElection,
+    missing_voters,
+    other_vote,
+)
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Moment

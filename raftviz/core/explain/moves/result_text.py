@@ -4,16 +4,16 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.copy_tally import why_uncommitted
-from raftviz.core.explain.effect_text import EffectText, is_unusual
-from raftviz.core.explain.effects import Effect, effects_since, holders, is_retry, merged
-from raftviz.core.explain.entry_words import entries_words, quoted_command
-from raftviz.core.explain.guarantees import has_secret_bug, may_cite
+from raftviz.core.explain.findings.effects import Effect, effects_since, holders, is_retry, merged
+from raftviz.core.explain.findings.election import Prospect, shown_election
+from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
-from raftviz.core.explain.moves.election import Prospect, shown_election
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
-from raftviz.core.explain.retry_text import retry_sentence
+from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.explain.wordings.effect_text import EffectText, is_unusual
+from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
+from raftviz.core.explain.wordings.retry_text import retry_sentence
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.copy_tally import unknown_commit_words
-from raftviz.core.explain.effects import Effect, effects_since
-from raftviz.core.explain.guarantees import has_secret_bug, may_cite
+from raftviz.core.explain.findings.effects import Effect, effects_since
+from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
+from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.events import Delivered

@@ -4,12 +4,18 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.action_text import event_words
-from raftviz.core.explain.effects import Effect, effects_since, holders, is_uncounted_copy, merged
+from raftviz.core.explain.findings.effects import (
+    Effect,
+    effects_since,
+    holders,
+    is_uncounted_copy,
+    merged,
+)
+from raftviz.core.explain.findings.receipts import Receipt, receipt_for, receipt_in
+from raftviz.core.explain.harms.visible_harm import entry_name, ticket_words
 from raftviz.core.explain.moves.story_voice import StoryClause, StoryVoice, story_sentences
 from raftviz.core.explain.moves.titles import loses_message, move_title
-from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in
-from raftviz.core.explain.visible_harm import entry_name, ticket_words
+from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import attrs
 
-from raftviz.core.explain.committed_entries import commit_event
+from raftviz.core.explain.findings.committed_entries import commit_event
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,

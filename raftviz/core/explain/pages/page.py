@@ -3,8 +3,8 @@
 import attrs
 
 from raftviz.core.explain.causes.cause_lookup import Cause
-from raftviz.core.explain.event_text import event_sentence
-from raftviz.core.explain.outcomes import outcome, own_reasons
+from raftviz.core.explain.events.outcomes import outcome, own_reasons
+from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.explain.bug_text import bug_sentence, titled_reasons
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
+from raftviz.core.explain.causes.request_attempts import attempts_before
 from raftviz.core.explain.causes.setting_causes import setting_causes
-from raftviz.core.explain.event_text import event_sentence, flight_words
-from raftviz.core.explain.outcomes import outcome
+from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.pages import page
-from raftviz.core.explain.request_attempts import attempts_before
+from raftviz.core.explain.wordings.bug_text import bug_sentence, titled_reasons
+from raftviz.core.explain.wordings.event_text import event_sentence, flight_words
 from raftviz.core.properties.durability import has_confirmed_entries, lost_entries_advice
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session import selection

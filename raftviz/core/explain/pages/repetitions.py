@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 
 import attrs
 
-from raftviz.core.explain.clauses import JoinedClauses
 from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText, details
+from raftviz.core.explain.wordings.clauses import JoinedClauses
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 
 

@@ -5,7 +5,7 @@ They are read from the simulated states, because the servers can have bugs or ch
 
 from collections.abc import Iterator, Mapping
 
-from raftviz.core.explain.receipts import receipt_for, receipts_at, rival_receipts
+from raftviz.core.explain.findings.receipts import receipt_for, receipts_at, rival_receipts
 from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.session.leadership import reaches_majority
 from raftviz.core.session.ways_on import way_on

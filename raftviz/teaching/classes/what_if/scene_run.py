@@ -1,6 +1,6 @@
 """A copy of a run that is simulated scene by scene, with a text for each scene."""
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.properties.properties import Property
 from raftviz.core.session.detour import checked_past
 from raftviz.core.session.side_run import SideRun

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.receipts import ticket_holder
+from raftviz.core.explain.findings.receipts import ticket_holder
 from raftviz.core.sim.actions.targets import KIND_WORDS, is_of_kind
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Lost, Noted

@@ -2,8 +2,8 @@
 
 import attrs
 
-from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.hidden_ideas import shown_chronicle, shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_chronicle, shown_text
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Iterator
 
-from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.still_true import is_still_true
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
 from raftviz.core.sim.needs import subjects

@@ -4,7 +4,7 @@ from collections.abc import Generator
 
 import attrs
 
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor

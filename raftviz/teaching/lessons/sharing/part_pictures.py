@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.point import point_at
+from raftviz.core.explain.captions.point import point_at
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.session.undo import Cursor

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.core.explain.point import shown_point
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import Session

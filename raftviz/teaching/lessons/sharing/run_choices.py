@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 import attrs
 
-from raftviz.core.explain.action_text import event_words
+from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch

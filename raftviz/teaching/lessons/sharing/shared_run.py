@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.history_cursor import HistoryCursor

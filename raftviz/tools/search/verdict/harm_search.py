@@ -9,7 +9,7 @@ from collections.abc import Generator, Iterator, Sequence
 
 import attrs
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.world import World

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 import attrs
 
-from raftviz.core.explain.visible_harm import concluding_harm, visible_harm
+from raftviz.core.explain.harms.visible_harm import concluding_harm, visible_harm
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import actions_until, moves_until

@@ -5,7 +5,7 @@ from itertools import combinations
 
 import attrs
 
-from raftviz.core.explain.visible_harm import concluding_harm
+from raftviz.core.explain.harms.visible_harm import concluding_harm
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import act_to_text

@@ -12,12 +12,12 @@ import attrs
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
-from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.hidden_ideas import shown_headline
+from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import violation_headline
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.entries import safety_argument
-from raftviz.core.explain.outcomes import violation_headline
-from raftviz.core.explain.point import StagePoint
 from raftviz.core.offers.listing import CLUSTER_OFFERS, offers_for
 from raftviz.core.offers.offer import Offer
 from raftviz.core.properties.properties import harmful

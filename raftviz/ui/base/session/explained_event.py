@@ -5,18 +5,18 @@ from functools import lru_cache
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from raftviz.core.explain.majorities.argument import Argument, argument_lasts
-from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import (
+from raftviz.core.explain.captions.point import (
     StagePoint,
     argument_point,
     event_point,
     shown_point,
     wave_point,
 )
-from raftviz.core.explain.still_true import is_outdated
-from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.explain.waiting_clients import waiting_note, waiting_reasons
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.findings.still_true import is_outdated
+from raftviz.core.explain.majorities.argument import Argument, argument_lasts
+from raftviz.core.explain.wordings.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.news import age_us

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QUndoCommand, QUndoStack
 
-from raftviz.core.explain.branch_titles import branch_title
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session

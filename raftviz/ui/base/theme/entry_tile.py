@@ -6,7 +6,7 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.explain.member_changes import JOINT, SOME_CHANGE, MemberChange
+from raftviz.core.explain.findings.member_changes import JOINT, SOME_CHANGE, MemberChange
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import passenger_of, session_limit

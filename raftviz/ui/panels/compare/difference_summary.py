@@ -14,8 +14,8 @@ from raftviz.core.compare.state_differences import (
     parts_at,
     value_of,
 )
-from raftviz.core.explain.field_text import field_words, value_words
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.wordings.field_text import field_words, value_words
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import NETWORK, Moment, Part, hosts_at

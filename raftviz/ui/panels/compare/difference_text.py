@@ -8,11 +8,16 @@ from raftviz.core.compare.action_differences import ActionDifference, action_dif
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.root_cause import CauseKind, CauseLink, cause_chain, counterpart_flight
 from raftviz.core.compare.state_differences import RULES, differing_fields, value_of
-from raftviz.core.explain.action_text import ACTION_LABEL, act_sentence, event_words
-from raftviz.core.explain.bug_text import titled_reasons
-from raftviz.core.explain.event_text import event_sentence, field_name, lost_words, message_words
-from raftviz.core.explain.field_text import field_words, value_words, whose_words
-from raftviz.core.explain.hidden_ideas import LATER_LESSON, shown_text
+from raftviz.core.explain.captions.hidden_ideas import LATER_LESSON, shown_text
+from raftviz.core.explain.wordings.action_text import ACTION_LABEL, act_sentence, event_words
+from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.event_text import (
+    event_sentence,
+    field_name,
+    lost_words,
+    message_words,
+)
+from raftviz.core.explain.wordings.field_text import field_words, value_words, whose_words
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record

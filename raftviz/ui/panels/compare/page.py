@@ -19,8 +19,8 @@ from PySide6.QtWidgets import (
 
 from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.core.compare.root_cause import cause_of_field
-from raftviz.core.explain.branch_titles import action_words, branch_title
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.history.branch_titles import action_words, branch_title
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors

@@ -6,7 +6,7 @@ from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
 
 from raftviz.core.compare.event_differences import Side
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.history import Moment, hosts_at

@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLineEdit, QMenu, QPlainTextEdit, QWidget
 
-from raftviz.core.explain.branch_titles import branch_title
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session import edits
 from raftviz.core.session.bookmarks import Bookmark

@@ -2,7 +2,7 @@
 
 from html import escape
 
-from raftviz.core.explain.decision_steps import (
+from raftviz.core.explain.decisions.decision_steps import (
     ARROW,
     CHANGED,
     MARKS,

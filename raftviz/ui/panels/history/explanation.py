@@ -6,10 +6,10 @@ from html import escape
 
 from PySide6.QtCore import Qt, Signal
 
+from raftviz.core.explain.captions.hidden_ideas import shown_page
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.election_start import is_win
-from raftviz.core.explain.hidden_ideas import shown_page
+from raftviz.core.explain.findings.election_start import is_win
 from raftviz.core.explain.pages.navigation import NavigationHistory
 from raftviz.core.explain.pages.page import MAX_LINKS_SHOWN, ExplanationPage, PageLink, ReasonText
 from raftviz.core.explain.pages.page_builder import build_page

@@ -2,10 +2,10 @@
 
 from collections.abc import Hashable
 
-from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
-from raftviz.core.explain.chronicle_lines import ChronicleLine
-from raftviz.core.explain.hidden_ideas import shown_chronicle
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.captions.hidden_ideas import shown_chronicle
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.history.chronicle import MOST_LINES, Chronicle
+from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.session.branch_tree import shape_of
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import rests

@@ -7,10 +7,10 @@ from functools import partial
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QAction, QContextMenuEvent
 
-from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.chronicle import MOST_LINES
-from raftviz.core.explain.outcomes import explained_count
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import explained_count
+from raftviz.core.explain.history.branch_titles import branch_title
+from raftviz.core.explain.history.chronicle import MOST_LINES
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.selection import PickedEvent, PickedViolation

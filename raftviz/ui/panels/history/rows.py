@@ -6,13 +6,13 @@ from enum import Enum, auto
 
 import attrs
 
-from raftviz.core.explain.action_text import act_sentence
-from raftviz.core.explain.branch_titles import action_words, branch_title
-from raftviz.core.explain.chronicle_lines import ChronicleLine, short_wave_text
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import event_headline
+from raftviz.core.explain.history.branch_titles import action_words, branch_title
+from raftviz.core.explain.history.chronicle_lines import ChronicleLine, short_wave_text
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.outcomes import event_headline
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session

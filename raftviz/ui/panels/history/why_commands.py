@@ -1,8 +1,8 @@
 """Commands that explain the selected item and show its causes."""
 
-from raftviz.core.explain.committed_entries import commits_at, is_shown
+from raftviz.core.explain.findings.committed_entries import commits_at, is_shown
+from raftviz.core.explain.findings.vote_states import vote_title, votes_for
 from raftviz.core.explain.pages.navigation import subject_at
-from raftviz.core.explain.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedViolation, PickedVote
 from raftviz.core.sim.history import State

@@ -5,8 +5,8 @@ from collections.abc import Generator
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.explain.moves.titles import move_title
-from raftviz.core.explain.visible_harm import visible_harm
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session

@@ -5,8 +5,8 @@ from msgspec.structs import replace
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
-from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import Phrase

@@ -5,9 +5,9 @@ from functools import partial
 
 import attrs
 
-from raftviz.core.explain.event_text import event_clause, field_name, paper_spelling
-from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.explain.unknown_values import UNKNOWN
+from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.wordings.event_text import event_clause, field_name, paper_spelling
+from raftviz.core.explain.wordings.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedField, PickedVote
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Detail

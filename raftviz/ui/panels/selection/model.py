@@ -3,21 +3,21 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.compare.state_differences import StateField
-from raftviz.core.explain.committed_entries import committer, entry_of, is_shown
-from raftviz.core.explain.event_text import (
+from raftviz.core.explain.findings.committed_entries import committer, entry_of, is_shown
+from raftviz.core.explain.findings.receipts import is_rejected
+from raftviz.core.explain.findings.unsound_commits import unsound_committer
+from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
+from raftviz.core.explain.majorities.elections import holders_group
+from raftviz.core.explain.wordings.event_text import (
     flight_title,
     is_unused_field,
     lost_words,
     message_field_text,
     message_fields,
 )
-from raftviz.core.explain.field_text import log_size, value_words
-from raftviz.core.explain.majorities.elections import holders_group
-from raftviz.core.explain.receipts import is_rejected
-from raftviz.core.explain.setting_text import setting_rows
-from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
-from raftviz.core.explain.unsound_commits import unsound_committer
-from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
+from raftviz.core.explain.wordings.field_text import log_size, value_words
+from raftviz.core.explain.wordings.setting_text import setting_rows
+from raftviz.core.explain.wordings.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.core.session import selection
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.clients.client import Client

@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QEvent, QObject
 
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.captions.point import StagePoint
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_text import (
     CAPTION_SCALE,

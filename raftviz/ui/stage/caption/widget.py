@@ -8,10 +8,10 @@ from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
-from raftviz.core.explain.decision_steps import Decision, decider_prefix, decision_at
-from raftviz.core.explain.outcomes import explained_count, protection_note, silence
-from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.waiting_clients import waiting_note
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
+from raftviz.core.explain.events.outcomes import explained_count, protection_note, silence
+from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
 from raftviz.core.session.steps import last_step

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from raftviz.core.explain.member_changes import MemberChange
+from raftviz.core.explain.findings.member_changes import MemberChange
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width

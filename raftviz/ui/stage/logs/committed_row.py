@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.member_changes import CommittedChanges
+from raftviz.core.explain.findings.member_changes import CommittedChanges
 from raftviz.core.sim.committed_log import CommittedLog
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from raftviz.core.explain.receipts import Receipt
+from raftviz.core.explain.findings.receipts import Receipt
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.committed_row import committed_pieces
 from raftviz.ui.stage.logs.grid import LogGrid

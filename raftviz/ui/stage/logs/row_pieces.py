@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from raftviz.core.explain.member_changes import MemberChanges, change_at
+from raftviz.core.explain.findings.member_changes import MemberChanges, change_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.secrecy.viewpoint import PREVIOUS
 from raftviz.raft.log import Entry, Log

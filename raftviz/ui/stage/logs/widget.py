@@ -14,7 +14,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QToolButton
 
 from raftviz.core.analysis.answers import PositionAnswers
-from raftviz.core.explain.committed_entries import commits_at
+from raftviz.core.explain.findings.committed_entries import commits_at
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import (
     Picked,

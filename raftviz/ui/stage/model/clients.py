@@ -6,8 +6,7 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.explain.harm import Harm
-from raftviz.core.explain.receipts import (
+from raftviz.core.explain.findings.receipts import (
     is_last_ticket_torn,
     is_read_result,
     is_rejected,
@@ -18,6 +17,7 @@ from raftviz.core.explain.receipts import (
     result_words,
     ticket_holder,
 )
+from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.history import Moment

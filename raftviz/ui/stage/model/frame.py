@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock

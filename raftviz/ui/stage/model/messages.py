@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from raftviz.core.explain.message_words import DECIDING_FIELDS, MessageWords, stage_words
+from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, MessageWords, stage_words
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host

@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterator
 from itertools import permutations
 from typing import Literal, NamedTuple
 
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.majorities.argument import Argument
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address

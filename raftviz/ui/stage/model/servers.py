@@ -5,7 +5,7 @@ from collections.abc import Mapping
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.explain.harm import Harm
+from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Delivered

@@ -14,12 +14,12 @@ from functools import cached_property
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.bug_text import badge_words
-from raftviz.core.explain.conflicts import harm_at
-from raftviz.core.explain.harm import NO_HARM, Harm
-from raftviz.core.explain.moves.election import ShownElection, shown_election
-from raftviz.core.explain.receipts import rival_receipts, with_torn_tickets
-from raftviz.core.explain.setting_text import badges_at
+from raftviz.core.explain.findings.election import ShownElection, shown_election
+from raftviz.core.explain.findings.receipts import rival_receipts, with_torn_tickets
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.harms.harm import NO_HARM, Harm
+from raftviz.core.explain.wordings.bug_text import badge_words
+from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.moves import last_move

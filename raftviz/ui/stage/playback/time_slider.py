@@ -18,9 +18,9 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.core.explain.facts import is_told
-from raftviz.core.explain.hidden_ideas import shown_headline
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.events.facts import is_told
+from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after

@@ -1,6 +1,6 @@
 """The texts of the field in which the user types a request."""
 
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host

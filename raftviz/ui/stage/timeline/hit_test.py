@@ -3,10 +3,10 @@
 import attrs
 import numpy as np
 
-from raftviz.core.explain.action_text import event_words
-from raftviz.core.explain.bug_text import titled_reasons
-from raftviz.core.explain.event_text import flight_title, flight_words
-from raftviz.core.explain.unknown_values import value_or_unknown
+from raftviz.core.explain.wordings.action_text import event_words
+from raftviz.core.explain.wordings.bug_text import titled_reasons
+from raftviz.core.explain.wordings.event_text import flight_title, flight_words
+from raftviz.core.explain.wordings.unknown_values import value_or_unknown
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import Record

@@ -8,7 +8,7 @@ import attrs
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent, QShowEvent
 
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE, Indexes

@@ -6,7 +6,7 @@ from pathlib import Path
 from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPixmap
 
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.system.generators import result_of

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Generator, Iterator
 from contextlib import suppress
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.properties.properties import Property
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.undo import Cursor

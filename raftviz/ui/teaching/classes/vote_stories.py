@@ -4,7 +4,7 @@ from itertools import count
 
 import attrs
 
-from raftviz.core.explain.decision_text import verdict_text, verdict_title
+from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment

@@ -4,7 +4,7 @@ import copy
 
 import attrs
 
-from raftviz.core.explain.decision_text import answer_text
+from raftviz.core.explain.decisions.decision_text import answer_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision

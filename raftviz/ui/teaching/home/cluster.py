@@ -11,10 +11,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.explain.waiting_clients import waiting_note
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.offers.clients import leader_write_offer
 from raftviz.core.offers.offer import Offer
 from raftviz.core.session.milestones import MilestoneKind

@@ -9,8 +9,8 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.point import StagePoint, event_point, shown_point
-from raftviz.core.explain.still_true import is_outdated
+from raftviz.core.explain.captions.point import StagePoint, event_point, shown_point
+from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.session import Session

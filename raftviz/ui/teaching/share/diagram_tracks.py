@@ -6,8 +6,8 @@ Everything derives from the ``StageState``: a layer gets a new list of symbols w
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
 
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.majorities.argument import Argument
-from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from raftviz.core.explain import decision_text
+from raftviz.core.explain.decisions import decision_text
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision

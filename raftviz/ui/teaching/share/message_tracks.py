@@ -2,7 +2,7 @@
 
 from collections.abc import Hashable, Sequence
 
-from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.messages import lost_message

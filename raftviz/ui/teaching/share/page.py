@@ -12,10 +12,10 @@ from typing import Any
 import attrs
 from PySide6.QtGui import QFont
 
-from raftviz.core.explain.bug_text import title_of
-from raftviz.core.explain.hidden_ideas import shown_page, shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_page, shown_text
+from raftviz.core.explain.captions.point import point_at
 from raftviz.core.explain.pages.page_builder import violation_page
-from raftviz.core.explain.point import point_at
+from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.glossary import plain_meaning
 from raftviz.core.reference.variant_pages import description_parts

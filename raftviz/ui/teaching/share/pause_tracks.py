@@ -5,9 +5,9 @@ The outlines in a pause are limited to what its sentence names.
 
 from msgspec.structs import replace
 
-from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import StagePoint, only_named
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
+from raftviz.core.explain.captions.point import StagePoint, only_named
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.session.news import newest_news
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.host import shown_log

@@ -4,19 +4,19 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import attrs
 
-from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.chronicle_lines import ChronicleLine
-from raftviz.core.explain.decision_steps import decider_prefix, decision_at, decision_line
-from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
-from raftviz.core.explain.outcomes import (
+from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_text
+from raftviz.core.explain.captions.point import StagePoint, point_at
+from raftviz.core.explain.decisions.decision_steps import decider_prefix, decision_at, decision_line
+from raftviz.core.explain.events.outcomes import (
     Headline,
     milestone_headline,
     moment_headline,
     protection_note,
     silence,
 )
-from raftviz.core.explain.point import StagePoint, point_at
-from raftviz.core.explain.waiting_clients import waiting_note
+from raftviz.core.explain.history.chronicle import Chronicle
+from raftviz.core.explain.history.chronicle_lines import ChronicleLine
+from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import rests

@@ -2,8 +2,8 @@
 
 from collections.abc import Generator, Iterable, Mapping, Sequence
 
-from raftviz.core.explain.point import point_at
-from raftviz.core.explain.subject import SentenceSubject, milestone_subject, subject_of
+from raftviz.core.explain.captions.point import point_at
+from raftviz.core.explain.events.subject import SentenceSubject, milestone_subject, subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import rests

@@ -2,7 +2,7 @@
 
 from collections.abc import Generator
 
-from raftviz.core.explain import decision_text
+from raftviz.core.explain.decisions import decision_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision

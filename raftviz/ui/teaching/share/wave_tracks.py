@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from raftviz.core.explain.point import StagePoint, wave_point
+from raftviz.core.explain.captions.point import StagePoint, wave_point
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.news import age_us, newest_news
 from raftviz.core.session.stretch import Stretch

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from raftviz.core.explain.election_start import leader_at, win_of
+from raftviz.core.explain.findings.election_start import leader_at, win_of
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires

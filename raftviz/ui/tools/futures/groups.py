@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 import attrs
 
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.properties.properties import PROPERTIES, RESTATED_RULES, Property
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import servers_with_lost_data

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.core.explain.branch_titles import branch_title
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,

@@ -5,8 +5,8 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
-from raftviz.core.explain.branch_titles import branch_title
-from raftviz.core.explain.election_start import election_start
+from raftviz.core.explain.findings.election_start import election_start
+from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session

@@ -1,6 +1,6 @@
 """Opens the typical run of a group as a branch, at the event that shows the group's outcome."""
 
-from raftviz.core.explain.election_start import is_win
+from raftviz.core.explain.findings.election_start import is_win
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor

@@ -4,8 +4,8 @@ import re
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
-from raftviz.core.explain.event_text import event_sentence
-from raftviz.core.explain.outcomes import join_clauses, outcome
+from raftviz.core.explain.events.outcomes import join_clauses, outcome
+from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.units import ms

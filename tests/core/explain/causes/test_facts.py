@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import GRANT_VOTE, LEADER_COMMITS, Reason
 from tests.core.sim.worlds import a_world, do, run

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.setting_text import badges_at
+from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.history import Moment

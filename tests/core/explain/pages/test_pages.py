@@ -4,8 +4,7 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.event_text import event_sentence
-from raftviz.core.explain.outcomes import outcome
+from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.pages.navigation import (
     LONGEST,
     NavigationHistory,
@@ -13,6 +12,7 @@ from raftviz.core.explain.pages.navigation import (
 )
 from raftviz.core.explain.pages.page import ExplanationPage, PageLink
 from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.selection import (
     PickedClient,

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText, details
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.pages.repetitions import without_repetitions
+from raftviz.core.explain.wordings.clauses import join_clauses
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment

@@ -4,10 +4,10 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain import decision_text
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.chronicle import Chronicle
-from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import ELECTION_SAFETY

@@ -14,7 +14,7 @@ from random import Random
 
 import attrs
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.properties.liveness import ELECTION_TIMEOUTS, send_write, unused_client
 from raftviz.core.properties.time_limits import max_election_us
 from raftviz.core.reference.catalogue import CHANGES

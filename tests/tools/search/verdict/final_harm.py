@@ -1,6 +1,6 @@
 """Finds the harm that is visible at the end of a run."""
 
-from raftviz.core.explain.visible_harm import VisibleHarm, concluding_harm
+from raftviz.core.explain.harms.visible_harm import VisibleHarm, concluding_harm
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 

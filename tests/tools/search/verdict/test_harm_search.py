@@ -5,7 +5,7 @@ from unittest.mock import DEFAULT, Mock
 import attrs
 import pytest
 
-from raftviz.core.explain.visible_harm import HarmKind, visible_harm
+from raftviz.core.explain.harms.visible_harm import HarmKind, visible_harm
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.system.generators import result_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.effects import effects_since, is_uncounted_copy
+from raftviz.core.explain.findings.effects import effects_since, is_uncounted_copy
 from raftviz.core.reference.catalogue import CHANGES, place_of
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions.types import EnableVariant

@@ -1,6 +1,6 @@
 """The summary and the groups of differences between two branches."""
 
-from raftviz.core.explain.bug_text import title_of
+from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.ui.panels.compare.difference_summary import (

@@ -8,9 +8,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.outcomes import moment_headline, silence
+from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.events.outcomes import moment_headline, silence
 from raftviz.core.explain.pages.navigation import NavigationHistory
-from raftviz.core.explain.point import shown_point
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.selection import (

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.chronicle import MOST_LINES, Chronicle
+from raftviz.core.explain.history.chronicle import MOST_LINES, Chronicle
 from raftviz.core.session.selection import PickedEvent, PickedServer, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Crash, SetLatency

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us, is_news, told_news

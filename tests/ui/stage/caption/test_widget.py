@@ -5,9 +5,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.decision_steps import Decision, decision_at
-from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.point import event_point
+from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.decisions.decision_steps import Decision, decision_at
+from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment

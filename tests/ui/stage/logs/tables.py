@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy

@@ -5,8 +5,8 @@ import pytest
 from msgspec.structs import replace
 from PySide6.QtGui import QFont
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
-from raftviz.core.explain.unsound_commits import unsound_committer
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.findings.unsound_commits import unsound_committer
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.entry_tile import TileLook

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.member_changes import MemberChange
+from raftviz.core.explain.findings.member_changes import MemberChange
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT

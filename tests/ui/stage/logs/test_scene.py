@@ -7,7 +7,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import SentenceSubject, subject_of
+from raftviz.core.explain.events.subject import SentenceSubject, subject_of
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.host import shown_log

@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.core.analysis.answers import answers_about, answers_at, possible_answers_at
 from raftviz.core.analysis.position_text import read_position
+from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.moves.titles import move_title
-from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.offers.clients import write_offer
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import leaves

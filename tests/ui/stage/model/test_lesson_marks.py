@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.conflicts import harm_at
+from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk_step

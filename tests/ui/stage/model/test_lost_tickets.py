@@ -5,8 +5,8 @@ from random import Random
 import attrs
 import pytest
 
-from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.properties.losses import is_ticket_lost, lost_bookings
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.raft.server import Leader

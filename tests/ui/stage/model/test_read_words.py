@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.core.explain.harm import NO_HARM
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.settings import Settings

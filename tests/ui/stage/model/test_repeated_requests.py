@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.ui.base.theme.entry_tile import serial_text, tile_text
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board, sentence

@@ -6,7 +6,7 @@ import attrs
 import msgspec
 import pytest
 
-from raftviz.core.explain.subject import NO_SUBJECT, subject_of
+from raftviz.core.explain.events.subject import NO_SUBJECT, subject_of
 from raftviz.core.session.session import Session
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.history import Moment

@@ -3,8 +3,8 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.harm import NO_HARM
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state

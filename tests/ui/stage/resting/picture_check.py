@@ -9,8 +9,8 @@ from typing import NamedTuple
 import attrs
 from PySide6.QtGui import QFont, QFontMetricsF
 
-from raftviz.core.explain.point import StagePoint
-from raftviz.core.explain.receipts import receipts_at, with_torn_tickets
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.findings.receipts import receipts_at, with_torn_tickets
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.news import age_us
 from raftviz.core.session.selection import PickedClient, PickedServer

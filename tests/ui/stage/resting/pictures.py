@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.point import resting_point
+from raftviz.core.explain.captions.point import resting_point
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.exercises.rounds import round_lesson
 from raftviz.teaching.lessons.parsing.editions import UNSTORED

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from raftviz.core.explain.bug_text import title_of
+from raftviz.core.explain.wordings.bug_text import title_of
 
 _WORDS = {
     "other_servers": r"\bS[2-9]\b|\d servers",

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from raftviz.compat.rounds.drawing import round_of_test
 from raftviz.compat.rounds.recipes import FROZEN_RECIPES
-from raftviz.core.explain.harm import NO_HARM
+from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.teaching.lessons.exercises.rounds import round_step
 from raftviz.teaching.rounds.situation import CLUSTER
 from raftviz.teaching.rounds.topics import TOPICS

@@ -7,8 +7,8 @@ import pytest
 from PySide6.QtCore import QPointF
 from PySide6.QtGui import QPainterPath, QPainterPathStroker
 
+from raftviz.core.explain.captions.point import point_at
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
-from raftviz.core.explain.point import point_at
 from raftviz.raft.sentences import say
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, qt_path, qt_pen

@@ -8,8 +8,8 @@ from types import SimpleNamespace
 import attrs
 import pytest
 
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
-from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.sentences import say

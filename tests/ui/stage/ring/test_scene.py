@@ -7,7 +7,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedClient, PickedLink, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts

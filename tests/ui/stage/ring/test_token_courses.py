@@ -7,7 +7,7 @@ from random import Random
 import attrs
 import pytest
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.ring.frames import RingPictures
 from tests.core.sim.worlds import do, played

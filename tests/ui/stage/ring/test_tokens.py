@@ -4,8 +4,8 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.message_words import stage_words
-from raftviz.core.explain.subject import SentenceSubject, subject_of
+from raftviz.core.explain.events.subject import SentenceSubject, subject_of
+from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.decision_text import verdict_text
+from raftviz.core.explain.decisions.decision_text import verdict_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.classes.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.vote_stories import SEARCHING

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decision_text import known_facts
+from raftviz.core.explain.decisions.decision_text import known_facts
 from raftviz.core.reference.catalogue import CHANGES, place_of, raft_sentence
 from raftviz.core.sim.decisions.decision import (
     COMMIT,

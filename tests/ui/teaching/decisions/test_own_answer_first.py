@@ -5,7 +5,7 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.explain.decision_text import verdict_text, verdict_title
+from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, NO_ENTRY, YES
 from raftviz.core.sim.fault_reasons import DECIDED

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.trials import action_of, solution_of
 from raftviz.ui.stage.model.state import stage_state

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.model.cards.focus import focus_of

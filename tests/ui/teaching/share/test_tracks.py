@@ -7,8 +7,8 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.decision_steps import decision_line
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.decisions.decision_steps import decision_line
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.point import shown_point
+from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.caption.widget import Caption

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtCore import QPointF, Qt
 from PySide6.QtTest import QTest
 
-from raftviz.core.explain.election_start import leader_at, win_of
+from raftviz.core.explain.findings.election_start import leader_at, win_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedServer
 from raftviz.core.session.session import Session

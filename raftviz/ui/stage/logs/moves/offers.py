@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.member_changes import change_at
+from raftviz.core.explain.findings.member_changes import change_at
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text, with_change
 from raftviz.ui.base.theme.geometry import Box

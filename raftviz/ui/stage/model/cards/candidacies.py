@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from raftviz.core.analysis.answers import Candidacy, PositionAnswers, RestartChances
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.raft.addresses import standard_name
 from raftviz.ui.stage.model.cards.notes import Lines, RowNote
 from raftviz.ui.stage.model.cards.table import LogsTable, election_of

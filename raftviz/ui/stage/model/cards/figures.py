@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.raft.log import Log
 from raftviz.ui.stage.model.cards.heads import RowHead

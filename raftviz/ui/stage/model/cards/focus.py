@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 
 import msgspec
 
-from raftviz.core.explain.member_changes import MemberChanges, changes_in_log
-from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.explain.events.subject import SentenceSubject
+from raftviz.core.explain.findings.member_changes import MemberChanges, changes_in_log
 from raftviz.core.properties.data_losses import has_deleted_data
 from raftviz.core.session.milestone_index import QUIET_HEARTBEATS
 from raftviz.core.session.moves import last_move, rests

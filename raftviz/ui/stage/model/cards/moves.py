@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from raftviz.core.analysis.position import MOST_SERVERS
 from raftviz.core.analysis.position_edits import PositionEdit, PositionPart
-from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.findings.election import Prospect, ShownElection, election_at
 from raftviz.core.offers import moves
 from raftviz.core.offers.clients import read_offer, write_offer
 from raftviz.core.offers.listing import offers_for, server_offer, timer_offer

@@ -5,8 +5,8 @@ from functools import lru_cache
 
 import msgspec
 
-from raftviz.core.explain.relevance import agreeing_servers, are_members_settled
-from raftviz.core.explain.subject import mistake_values
+from raftviz.core.explain.events.subject import mistake_values
+from raftviz.core.explain.findings.relevance import agreeing_servers, are_members_settled
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network

@@ -13,8 +13,9 @@ import attrs
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.explain.harm import NO_HARM, Harm
-from raftviz.core.explain.member_changes import (
+from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.findings.election import ShownElection, clock_election
+from raftviz.core.explain.findings.member_changes import (
     CommittedChanges,
     MemberChange,
     MemberChanges,
@@ -22,9 +23,8 @@ from raftviz.core.explain.member_changes import (
     changes_in_request,
     committed_changes,
 )
-from raftviz.core.explain.moves.election import ShownElection, clock_election
-from raftviz.core.explain.receipts import Receipt, receipts_at, with_torn_tickets
-from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.explain.findings.receipts import Receipt, receipts_at, with_torn_tickets
+from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer

@@ -6,8 +6,8 @@ A note can stay after its event. It compares numbers only while the rows still s
 from itertools import compress
 
 from raftviz.core.analysis.election_rules import ElectionRules
-from raftviz.core.explain.guarantees import has_secret_bug, may_cite
-from raftviz.core.explain.moves.election import VoteAnswer
+from raftviz.core.explain.findings.election import VoteAnswer
+from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import shown_log
 from raftviz.raft import reasons as why

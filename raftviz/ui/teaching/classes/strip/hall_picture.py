@@ -8,7 +8,7 @@ from PySide6.QtGui import QColor, QPainter, QPixmap
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
 from shiboken6 import delete
 
-from raftviz.core.explain.point import StagePoint, shown_point
+from raftviz.core.explain.captions.point import StagePoint, shown_point
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_text import (
     CAPTION_SCALE,

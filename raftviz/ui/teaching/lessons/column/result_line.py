@@ -7,8 +7,8 @@ Among all tools, it only tells the result of an attempt.
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QFrame
 
-from raftviz.core.explain.outcomes import Headline
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import Headline
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.app_context import AppContext

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.explain.findings.receipts import receipts_at
+from raftviz.core.explain.harms.visible_harm import ticket_words, visible_harm
 from raftviz.core.explain.moves.story_text import entry_names
-from raftviz.core.explain.receipts import receipts_at
-from raftviz.core.explain.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
 from raftviz.core.properties.losses import holder_and_loser, lost_bookings, witness_and_actor
 from raftviz.core.properties.properties import harmful

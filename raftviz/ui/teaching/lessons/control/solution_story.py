@@ -5,7 +5,7 @@ The solution is a complete session, so it also plays after the challenge has cha
 
 import attrs
 
-from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.events import Acted

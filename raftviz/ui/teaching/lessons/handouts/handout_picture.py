@@ -6,8 +6,8 @@ from html import escape
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QImage, QPainter
 
-from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.subject import argument_subject
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.subject import argument_subject
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.teaching.classes.slide_pictures import ExportedPicture

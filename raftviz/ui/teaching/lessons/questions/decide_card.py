@@ -5,7 +5,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.decision_text import answer_line, verdict_text, verdict_title
+from raftviz.core.explain.decisions.decision_text import answer_line, verdict_text, verdict_title
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.answers import answer_words

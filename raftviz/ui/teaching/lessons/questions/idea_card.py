@@ -1,6 +1,6 @@
 """The column of a lesson while the stage refutes a wrong answer."""
 
-from raftviz.core.explain.decision_text import answer_line
+from raftviz.core.explain.decisions.decision_text import answer_line
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer

@@ -4,7 +4,7 @@ import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
-from raftviz.core.explain.decision_text import answer_line
+from raftviz.core.explain.decisions.decision_text import answer_line
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.classes.class_vote import GOES_ON, wrong_vote, wrong_vote_text
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.events.subject import subject_of
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import led_by

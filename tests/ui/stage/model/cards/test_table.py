@@ -4,7 +4,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost

@@ -1,0 +1,1 @@
+"""The sentence below the stage, without what a lesson hides."""

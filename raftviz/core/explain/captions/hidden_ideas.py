@@ -1,0 +1,141 @@
+"""Omit from sentences the ideas that a lesson has not introduced yet, such as terms.
+
+Each sentence passes through here on its way to the screen, so its clients also get their names here.
+"""
+
+from typing import TYPE_CHECKING
+
+import attrs
+from msgspec.structs import replace
+
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.sim import fault_reasons
+from raftviz.core.sim.history import Moment, Record
+from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
+
+if TYPE_CHECKING:
+    from raftviz.core.explain.history.chronicle_lines import ChronicleLine
+    from raftviz.core.explain.pages.page import ExplanationPage, PageLink
+
+_SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
+"""A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
+
+LATER_LESSON = "A later lesson explains this event"
+
+_UNTOLD_HARM = "A guarantee is violated."
+
+_PLAIN = {
+    fault_reasons.CRASH: "{me} crashed.",
+    fault_reasons.RESTART: "{me} restarted with the commands from its disk.",
+}
+
+
+def shown_headline(told: Headline, moment: Moment) -> Headline:
+    """Remove from a headline what the stage hides, such as terms."""
+    told = _without_hidden_ideas(told, moment)
+    phrase, passengers = moment.naming.renamed(told.phrase), moment.naming.clients
+    if moment.network.is_whiteboard and phrase.clients and phrase.clients.isdisjoint(passengers):
+        phrase = _without_client_names(phrase)
+    return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
+
+
+def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Phrase:
+    """Say “a client” instead of “C1”, because the whiteboard names only passengers."""
+    if phrase.subject < 0 and phrase.is_optional:
+        return NOTHING_SAID
+    if phrase.subject < 0 and phrase.kind == NAME:
+        return replace(phrase, parts=("A client" if begins_sentence else "a client",))
+    parts: list[Text] = []
+    for part in filter(None, phrase.parts):
+        if isinstance(part, str):
+            parts.append(part)
+        else:
+            parts.append(_without_client_names(part, begins_sentence=begins_sentence))
+        begins_sentence = isinstance(part, Phrase) and bool(part.end)
+    return replace(phrase, parts=tuple(parts))
+
+
+def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
+    secrecy, phrase = moment.secrecy, told.phrase
+    if told.violation is not None and (told.is_violation or not secrecy.shows_terms):
+        phrase = phrase if told.is_violation else told.violation.account
+        phrase = phrase if secrecy.shows_terms else _whole_without_terms(phrase)
+        phrase = phrase if secrecy.shows("roles") else phrase.without("roles")
+        is_told = phrase and not _has_hidden_subject(phrase, moment)
+        return attrs.evolve(told, phrase=phrase if is_told else _UNTOLD_HARM)
+    if not secrecy.shows_terms and moment.last is not None and "terms" in phrase.ideas:
+        phrase = phrase.without("terms") or _bare_event(moment.last, moment)
+    if not secrecy.shows("commits"):
+        phrase = phrase.without("commits")
+    if _has_hidden_subject(phrase, moment):
+        return Headline(NOTHING_SAID, "")
+    return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
+
+
+def _has_hidden_subject(phrase: Phrase, moment: Moment) -> bool:
+    hidden = _SUBJECTS - moment.secrecy.shown_details
+    return bool(hidden and hidden & phrase.ideas)
+
+
+def _whole_without_terms(text: Text) -> Phrase:
+    """Return nothing if a part of a text needs terms, because the other parts build on it."""
+    phrase = as_phrase(text)
+    is_whole = all(item.without("terms") for item in phrase.items)
+    return phrase.without("terms") if is_whole else NOTHING_SAID
+
+
+def _bare_event(record: Record, moment: Moment) -> Phrase:
+    """Say only what happened in an event."""
+    for because in record.because:
+        if because.reason in _PLAIN:
+            return because.say(_PLAIN[because.reason])
+    return event_sentence(record, moment.naming).without("terms")
+
+
+def shown_text(text: Text, moment: Moment) -> str:
+    """Return a phrase as text. If a lesson hides terms or servers, omit the parts that need them."""
+    phrase = moment.naming.renamed(text)
+    if not moment.secrecy.shows("other_servers"):
+        phrase = phrase.without("other_servers")
+    return str(phrase.without("terms") if moment.secrecy.precedes_terms else phrase)
+
+
+def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
+    """Return an explanation as text. If a lesson hides terms, omit the parts that need them."""
+    hides_terms = moment.secrecy.precedes_terms
+
+    def plain(text: Text) -> str:
+        return shown_text(text, moment) if hides_terms else str(moment.naming.renamed(text))
+
+    def whole(text: Text) -> str:
+        return plain(_whole_without_terms(text) if hides_terms else text)
+
+    def links(old: "tuple[PageLink, ...]") -> "tuple[PageLink, ...]":
+        new = (attrs.evolve(link, words=plain(link.words), about=whole(link.about)) for link in old)
+        return tuple(link for link in new if link.words or not hides_terms)
+
+    reasons = (attrs.evolve(reason, sentence=plain(reason.sentence)) for reason in page.reasons)
+    return attrs.evolve(
+        page,
+        title=plain(page.title) or LATER_LESSON,
+        about=whole(page.about),
+        reasons=tuple(reason for reason in reasons if reason.sentence or not hides_terms),
+        causes=links(page.causes),
+        effects=links(page.effects),
+    )
+
+
+def shown_chronicle(lines: "list[ChronicleLine]", moment: Moment) -> "list[ChronicleLine]":
+    """If a lesson hides terms, remove them from a chronicle. Omit the headings and the lines that need them."""
+    if (naming := moment.naming).clients:
+        lines = [attrs.evolve(line, phrase=naming.renamed(line.phrase)) for line in lines]
+    if not moment.secrecy.precedes_terms:
+        return lines
+    violated = f"{moment.property_name('')} was violated."
+    plain = (
+        attrs.evolve(line, phrase=violated if line.is_violation else line.phrase.without("terms"))
+        for line in lines
+        if not line.is_heading
+    )
+    return [line for line in plain if line.phrase]

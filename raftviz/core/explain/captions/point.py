@@ -1,0 +1,405 @@
+"""The sentence below the stage, with the things that it names.
+
+If a user pauses or steps, the sentence tells whatever happens at this instant. If raftviz stops by itself, it
+stops on a *resting point*: the most important sentence that is still true. The stage then outlines what
+this sentence names. A point never decides what the stage draws.
+
+If the user pauses outside lessons and slides, the sentence tells the wave of the ``newest_news``. *History* and
+the outlines take their event from the same ``StagePoint``.
+
+If your code pauses the playback, for example after a finished task, call ``come_to_rest``. The window then
+describes an event such as a won election instead of the last heartbeat.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import takewhile
+
+import attrs
+from msgspec.structs import replace
+
+from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.events.milestone_text import milestone_words
+from raftviz.core.explain.events.outcomes import (
+    Headline,
+    explained_count,
+    is_minor,
+    moment_headline,
+)
+from raftviz.core.explain.events.subject import (
+    NO_SUBJECT,
+    SentenceSubject,
+    argument_subject,
+    blamed_event,
+    harm_subject,
+    subject_of,
+)
+from raftviz.core.explain.events.wave_text import wave_section, wave_statements
+from raftviz.core.explain.findings.still_true import is_still_true
+from raftviz.core.explain.majorities.argument import Argument
+from raftviz.core.explain.majorities.elections import shown_majorities
+from raftviz.core.explain.wordings.action_text import ACTION_LABEL
+from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.explain.wordings.statements import joined_statements
+from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.milestone_index import Milestones, moment_after
+from raftviz.core.session.milestones import Milestone, MilestoneKind
+from raftviz.core.session.moves import rests
+from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
+from raftviz.core.session.waves import Wave
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.events import Lost, Wrote
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import shown_log
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.sentences import Mention, Phrase, Text, paragraph, say
+
+_MOST_MILESTONES = 12
+"""If none of this number of the latest milestones is still true, the point describes the state."""
+
+_MOST_ENTRIES = 50
+"""The command of a client is searched among this number of the last entries."""
+
+_MOST_COPIES = 2
+"""The sentence about a new entry does not name its copies. If more are on their way, they would distract."""
+
+_MOST_CAUSES = 3
+"""The number of events from a request to the arrival of its response, including a disk write."""
+
+
+@attrs.frozen
+class StagePoint:
+    """The sentence below the stage, and the things that the stage marks for it."""
+
+    headline: Headline
+    subject: SentenceSubject
+    explained: Moment | None = None
+    """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
+    is_wave: bool = False
+    """Whether each of its sentences tells another change, so that none of them should be cut off."""
+    has_several_actors: bool = False
+    """Whether it tells a wave in which several servers act."""
+    wave: Wave | None = None
+    """The wave that it tells, as far as this wave is displayed."""
+
+    @property
+    def phrase(self) -> Phrase:
+        """The sentence."""
+        return self.headline.phrase
+
+
+def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoint:
+    """Return the sentence about the last event before a moment."""
+    told = shown_headline(moment_headline(explained, violations), explained)
+    subject = subject_of(explained, violations)
+    return StagePoint(told, subject if told.phrase else subject.unmarked(), explained)
+
+
+def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
+    """Return the sentence about all that a wave has done. It outlines the servers of its events."""
+    end = wave.end
+    is_violating = any(violation.event == end.count - 1 for violation in violations)
+    explained = end if is_violating else wave.main_moment
+    records = (end.branch[number] for number in wave.numbers)
+    parts = {record.part for record in records if not isinstance(record.event, Lost)}
+    point = _told_wave(wave, explained, parts, violations)
+    has_several = sum(part > 0 for part in parts) > 1
+    return attrs.evolve(point, has_several_actors=has_several, wave=wave)
+
+
+def _told_wave(
+    wave: Wave, explained: Moment, parts: set[int], violations: Sequence[Violation]
+) -> StagePoint:
+    if blamed_event(explained) is not None:
+        point = event_point(explained, violations)
+        return attrs.evolve(point, subject=only_named(point))
+    end, main = wave.end, shown_headline(moment_headline(explained, violations), explained)
+    section = wave_section(wave) or main.section
+    told = Headline(joined_statements(wave_statements(wave), end.naming), section)
+    told = shown_headline(told, explained)
+    if main.violation:  # The harm comes first, because a narrow caption omits the end.
+        phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
+        subject = only_named(event_point(explained, violations))
+        return StagePoint(attrs.evolve(main, phrase=phrase), subject, explained)
+    if main.argument:
+        told = attrs.evolve(main, phrase=paragraph(told.phrase, main.phrase))
+        return attrs.evolve(event_point(explained, violations), headline=told)
+    actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
+    indexes = told.phrase.entries
+    servers = (actor for actor in actors if actor > 0 and indexes)
+    logs = (shown_log(end.history.host_at(end.branch, server, end.count)) for server in servers)
+    entries = (
+        entry for log in logs for entry in log.slice_with_compacted(min(indexes), max(indexes))
+    )
+    named = tuple(dict.fromkeys(entry for entry in entries if entry.index in indexes))
+    subject = SentenceSubject(
+        explained.count - 1, (*actors,), named, named_indexes=frozenset(indexes)
+    )
+    return StagePoint(told, subject, explained, is_wave=True)
+
+
+def argument_point(argument: Argument, moment: Moment) -> StagePoint:
+    """Return the point of an argument that the user has asked for."""
+    told = Headline(argument.phrase, argument.section, argument=argument)
+    return StagePoint(told, argument_subject(argument, moment))
+
+
+def shown_point(
+    cursor: HistoryCursor,
+    explained: Moment,
+    caption: Text = "",
+    point_of_wave: Callable[[Wave, Sequence[Violation]], StagePoint] = wave_point,
+) -> StagePoint:
+    """Return the resting point if raftviz has stopped here, or else the point of the ``explained`` event."""
+    if cursor.is_at_rest or rests(cursor.moment):
+        return resting_point(cursor, caption)
+    if caption:
+        point = _caption_point(caption, cursor.moment, explained, cursor.violations)
+        point = attrs.evolve(point, subject=_with_named(point, cursor.moment))
+    elif wave := cursor.wave_of(explained):
+        point = point_of_wave(wave, cursor.violations)
+    else:
+        point = event_point(explained, cursor.violations)
+        if cursor.tells_news:
+            point = attrs.evolve(point, subject=only_named(point))
+    argument = point.subject.argument or shown_majorities(cursor.moment)
+    return attrs.evolve(point, subject=replace(point.subject, argument=argument))
+
+
+def resting_point(cursor: HistoryCursor, caption: Text = "") -> StagePoint:
+    """Return the point of the displayed position. A ``caption`` replaces the sentence about an event."""
+    return point_at(
+        cursor.moment, cursor.milestones, cursor.stop_context(), caption, cursor.violations
+    )
+
+
+def point_at(
+    moment: Moment,
+    milestones: Milestones,
+    context: StopContext = NO_STOP_CONTEXT,
+    caption: Text = "",
+    shown: Sequence[Violation] | None = None,
+) -> StagePoint:
+    """Return the resting point of a moment. If the stage omits some violations, ``shown`` has the others."""
+    secrecy = moment.secrecy
+    if shown is None:
+        shown = milestones.checker.violations_at(moment.branch, moment.count)
+    violations = [] if secrecy.hides_harm else shown
+    if secrecy.hides_cluster or not moment.count:
+        point = event_point(moment, violations)
+    elif moment.network.is_whiteboard and not secrecy.hides_explanations:
+        # The sentence tells a whole move, and not its last event.
+        point = event_point(moment, violations)
+        subject = argument_subject(point.headline.argument, moment)
+        number = explained_count(moment) - 1
+        if isinstance(moment.branch[number].event, Lost):  # The stage marks it with a cross.
+            subject = replace(subject, number=number)
+        if point.headline.is_violation:  # Red marks what this sentence is about.
+            subject = subject.unmarked()
+        point = attrs.evolve(point, subject=subject)
+    else:
+        points = _true_points(moment, milestones, violations, context)
+        point = next(points, None) or state_point(moment)
+    argument = point.subject.argument or shown_majorities(moment)
+    if caption:
+        point = _caption_point(caption, moment, point.explained or moment, violations)
+    messages = {secrecy.viewpoint.flight_id} if secrecy.viewpoint else point.phrase.messages
+    subject = replace(_with_named(point, moment), messages=frozenset(messages), argument=argument)
+    return attrs.evolve(point, subject=subject)
+
+
+# Choose the sentence
+
+
+def _true_points(
+    moment: Moment, milestones: Milestones, violations: Sequence[Violation], context: StopContext
+) -> Iterator[StagePoint]:
+    """Yield the sentences that are worth a stop and still true, the best one first."""
+    for number in _events(moment, milestones, violations, context):
+        explained = moment_after(moment, number + 1)
+        point, milestone = event_point(explained, violations), milestones.at(moment.branch, number)
+        is_wanted = point.headline.violation is not None or (
+            context.is_named and number == context.event
+        )
+        if not is_wanted:
+            record = moment.branch[number]
+            is_write = isinstance(record.event, Wrote) and not record.event.failed
+            is_idle = milestone is None and (is_write or is_minor(record))
+            if is_idle or ACTION_LABEL in point.phrase.walk():
+                continue
+        if (
+            milestone and not point.phrase
+        ):  # The short sentence needs fewer ideas that a lesson hides.
+            short = Headline(milestone_words(milestone, explained).sentence, "")
+            point = attrs.evolve(point, headline=shown_headline(short, explained))
+        if (argument := point.subject.argument) and not argument.holds_in(moment.state):
+            continue
+        if point.phrase and is_still_true(point.phrase, milestone, explained, moment):
+            yield _completed(point, milestone, explained, moment) if milestone else point
+
+
+def _completed(
+    point: StagePoint, milestone: Milestone, explained: Moment, moment: Moment
+) -> StagePoint:
+    """Add the late votes to the sentence about a win, and the pipelining to that about a new entry."""
+    phrase = point.phrase
+    if phrase.kind == MilestoneKind.WIN.name:
+        phrase = milestone_words(milestone, moment).whole.of_kind(phrase.kind)
+    elif milestone.kind is MilestoneKind.WIN and moment.secrecy.hides_explanations:
+        phrase = paragraph(phrase, milestone_words(milestone, moment).late_votes)
+    if phrase.kind == MilestoneKind.APPEND.name and len(moment.state.hosts) - 1 <= _MOST_COPIES:
+        flights = moment.state.flights.values()
+        sent = [flight for flight in flights if decision_of(moment, flight) == explained.count - 1]
+        ahead = tuple(other for flight in sent for other in _requests_ahead(flight, moment))
+        words = "The previous entry is still on its way."
+        if ahead:
+            told_ahead = Phrase((words,), mention=Mention("message", ahead))
+            phrase = paragraph(phrase, told_ahead).of_kind(phrase.kind)
+    if phrase is point.phrase:
+        return point
+    told = attrs.evolve(point.headline, phrase=phrase)
+    return attrs.evolve(point, headline=shown_headline(told, explained))
+
+
+def _events(
+    moment: Moment, milestones: Milestones, violations: Sequence[Violation], context: StopContext
+) -> Iterator[int]:
+    """Yield the numbers of the events that a resting point can tell, the most important one first."""
+    branch, last = moment.branch, moment.count - 1
+    recent = milestones.told_between(branch, 0, moment.count)[::-1]
+    if moment.secrecy.hides_explanations:
+        if moment.network.is_whiteboard:
+            # A fact from before a hidden violation would be taken for the latest move.
+            latest = takewhile(lambda told: told.kind is not MilestoneKind.VIOLATION, recent)
+            # The whiteboard shows neither a client nor its waiting time.
+            recent = [told for told in latest if told.kind is not MilestoneKind.RESPONSE]
+        facts = [milestone for milestone in recent if milestone.is_fact]
+        yield from (fact.number for fact in facts[:_MOST_MILESTONES])
+        return
+    since = last if context.since is None else min(last, context.since)
+    yield from (violation.event for violation in reversed(violations) if violation.event >= since)
+    if blamed_event(moment) is not None:
+        yield last
+    if context.event is not None:
+        number = context.event
+        for _ in range(_MOST_CAUSES):
+            if number == context.event or milestones.at(branch, number):
+                yield number
+            if (number := branch[number].cause) < 0:
+                break
+    if moment.time_us == branch[last].time_us and milestones.is_stop(branch, last):
+        yield last
+    yield from (milestone.number for milestone in recent[:_MOST_MILESTONES])
+
+
+def state_point(moment: Moment) -> StagePoint:
+    """Say which server leads, because no event describes the picture."""
+    if leader := leader_of(moment.state.hosts):
+        phrase = say(
+            "{leader} is the <leader>[ of <term> {term}].",
+            leader=moment.naming.mention(leader.id),
+            term=leader.server.current_term,
+        )
+    elif moment.history.is_recording:
+        phrase = say("No running server is known to be the <leader>.")
+    else:
+        phrase = say("The cluster has no <leader>.")
+    return StagePoint(shown_headline(Headline(phrase, ""), moment), NO_SUBJECT)
+
+
+def _caption_point(
+    caption: Text, moment: Moment, explained: Moment, violations: Sequence[Violation]
+) -> StagePoint:
+    """Return the point of a given text. What an author's plain words name is unknown, so they get no outline."""
+    violations = harmful(violations)
+    told = Headline(caption, "", violations[-1] if violations else None)
+    subject = subject_of(explained)
+    if violations:
+        subject = harm_subject(moment, violations[-1])
+    if isinstance(caption, Phrase):
+        if not {*subject.actors} <= caption.servers | caption.clients:
+            subject = NO_SUBJECT
+        entries = tuple(entry for entry in subject.entries if entry.index in caption.entries)
+        subject = replace(subject, entries=entries)
+    is_named = isinstance(caption, Phrase) and not violations
+    return StagePoint(told, subject if is_named else subject.unmarked())
+
+
+# Find the things that the sentence names
+
+
+def only_named(point: StagePoint) -> SentenceSubject:
+    """Limit the outlines to what the sentence names. A reported mistake keeps the marks of its report."""
+    subject, phrase = point.subject, point.phrase
+    if subject.argument or (point.explained and blamed_event(point.explained) is not None):
+        return subject
+    if not {*subject.actors} <= phrase.servers | phrase.clients:
+        # A sentence about a response can name only its sender.
+        names_other = len(phrase.servers) == 1 and min(subject.actors) > 0
+        subject = replace(subject, actors=(*phrase.servers,)) if names_other else subject.unmarked()
+    return replace(subject, named_indexes=frozenset(phrase.entries))
+
+
+def _with_named(point: StagePoint, moment: Moment) -> SentenceSubject:
+    """Add all that the sentence names to its subject. While a question is asked, a mark would be a hint."""
+    subject, phrase, secrecy = point.subject, point.phrase, moment.secrecy
+    if secrecy.hides_marks or subject.argument:
+        return subject
+    present = moment.state.hosts.keys() | moment.state.clients.keys()
+    named = ((phrase.servers | phrase.clients) & present) - secrecy.unmarked_servers
+    actors = tuple(dict.fromkeys((*subject.actors, *sorted(named))))
+    entries, copies = [*subject.entries], list[tuple[int, int]]()
+    for index in sorted(phrase.entries):
+        terms = phrase.terms_of(index) or {
+            entry.term for entry in subject.entries if entry.index == index
+        }
+        stored = _stored_entries(moment, index, terms)
+        if own := [stored[actor] for actor in actors if actor in stored]:
+            entries += own
+        elif not secrecy.unmarked_servers:
+            entries += stored.values()
+            copies += [(server, index) for server in stored]
+    if moment.network.is_whiteboard:
+        for server, entry in _latest_commands(moment, actors):
+            entries.append(entry)
+            copies.append((server, entry.index))
+    ordered = sorted(dict.fromkeys(entries), key=lambda entry: entry.index)
+    return replace(subject, actors=actors, entries=tuple(ordered), copies=tuple(copies))
+
+
+def _latest_commands(moment: Moment, actors: tuple[int, ...]) -> Iterator[tuple[int, Entry]]:
+    """Yield the entries of the named clients' last requests, with their servers. They stand for hidden clients."""
+    hosts = moment.state.hosts
+    serials = {client.id: client.serial for client in moment.state.clients.values()}
+    for server in sorted(hosts.keys() & actors or hosts.keys() - moment.secrecy.unmarked_servers):
+        log = shown_log(hosts[server])
+        recent = log.slice(log.last_index - _MOST_ENTRIES, log.last_index)
+        latest = {
+            entry.command.client: entry
+            for entry in recent
+            if entry.command and entry.command.serial == serials.get(entry.command.client)
+        }
+        yield from ((server, latest[actor]) for actor in actors if actor in latest)
+
+
+def _stored_entries(moment: Moment, index: int, terms: set[int]) -> dict[int, Entry]:
+    """Return the entries with an index by their servers. If there are ``terms``, omit entries of other terms."""
+    return {
+        host.id: entry
+        for host in moment.state.hosts.values()
+        for entry in shown_log(host).slice_with_compacted(index, index)
+        if not terms or entry.term in terms
+    }
+
+
+def _requests_ahead(flight: Flight, moment: Moment) -> Iterator[int]:
+    """Yield the id of the request in flight whose entries a request continues."""
+    if not isinstance(request := flight.message, AppendEntriesRequest) or not request.entries:
+        return
+    for other in moment.state.flights.values():
+        is_on_link = (other.source, other.target) == (flight.source, flight.target)
+        entries = other.message.entries if isinstance(other.message, AppendEntriesRequest) else ()
+        if is_on_link and entries and entries[-1].index == request.prev_log_index:
+            yield other.id

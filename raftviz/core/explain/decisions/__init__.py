@@ -1,0 +1,1 @@
+"""The checks that lead to a server's decision, and the questions about it."""

@@ -1,0 +1,232 @@
+"""The steps of a server's decision, with their values.
+
+*History* lists all steps. The caption shows only the one that decided, such as “✗ has voted for S1 → refuses”.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+
+import attrs
+import msgspec
+from msgspec.structs import replace
+
+from raftviz.core.changes.detection import HEARTBEAT_IDS
+from raftviz.core.explain.decisions.decision_replay import DecisionReplay, RuleCall, replay_decision
+from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
+from raftviz.core.explain.decisions.rule_phrases import RulePhrases, StepPhrase
+from raftviz.core.explain.findings.guarantees import has_secret_bug
+from raftviz.core.explain.wordings.statements import only_subject
+from raftviz.core.reference.rulebook import fired
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.moment_counts import known_cluster
+from raftviz.core.sim.proven_rules import proof_at
+from raftviz.core.sim.quorum_counts import Counted
+from raftviz.raft import reasons as why
+from raftviz.raft.addresses import Naming
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import Phrase
+
+ARROW, CHANGED = "→ ", "unlike Raft: "
+MARKS = {True: "✓ ", False: "✗ ", None: ""}
+
+_MOST_REPEATED = 4
+"""The maximum number of steps of one rule. A server can execute hundreds of commands in one event."""
+
+_AFTER_STEP_DOWN = {why.IGNORE_LATE_ANSWER, why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE}
+"""A server ignores a response after its higher term has made it a follower. Then this is not the result."""
+
+_ON_THE_WAY = (why.COUNT_COPY, extensions.COUNT_PRE_VOTE, why.STEP_DOWN, why.FOLLOW_LEADER)
+"""These reasons are the result of an event only if no other reason follows."""
+
+_READ_RESULTS = (
+    extensions.ANSWER_READS,
+    extensions.READ_WITH_LEASE,
+    extensions.CONFIRM_LEADER,
+    extensions.QUEUE_READ,
+)
+
+_REPEATED_CHECKS = {
+    "confirmed_round": _READ_RESULTS,
+    "read_is_ready": _READ_RESULTS,
+    "has_caught_up": (extensions.APPEND_CONFIGURATION, extensions.NEXT_ROUND),
+    "may_take_over": (extensions.ASK_SUCCESSOR,),
+}
+"""A leader repeats these rules after each event. Each explains only its own results, and no commit."""
+
+
+class DecisionStep(msgspec.Struct, frozen=True, gc=False):
+    """One use of the function ``rule`` in ``Rules``, such as “✓ has not voted”.
+
+    If a bug has changed the result, ``correct`` is the text of the step with the correct rule.
+    """
+
+    rule: str
+    phrase: StepPhrase
+    correct: str = ""
+
+    @property
+    def text(self) -> str:
+        """The step with its mark. A step that differs from Raft says so in words, too."""
+        return (CHANGED if self.correct else "") + MARKS[self.phrase.holds] + self.phrase.text
+
+
+@attrs.frozen
+class Decision:
+    """The steps that a server took in an event, and their ``result``, such as “refuses”, or ""."""
+
+    steps: tuple[DecisionStep, ...]
+    result: str
+    check: DecisionStep | None
+    """The step that decided, if there is one."""
+    outcome: str
+    """What ``check`` decided, or "" if it is a bug's step that says itself what the server did."""
+    is_safe: bool = False
+    """Whether the changed rules are proven safe for the run. Then a step that differs from Raft is not red."""
+
+    @property
+    def line(self) -> str:
+        """The check that decided and its outcome, or "" if no check decided."""
+        if self.check is None:
+            return ""
+        return f"{self.check.text} {ARROW}{self.outcome}" if self.outcome else self.check.text
+
+
+def hides_steps(moment: Moment) -> bool:
+    """Return whether the steps could answer an open question or reveal a hidden bug.
+
+    Even without a mark, the values show which rule is wrong. And if only wrong steps were missing, the gaps
+    would show it.
+    """
+    return moment.secrecy.hides_conclusions or has_secret_bug(moment)
+
+
+def decision_at(moment: Moment) -> Decision | None:
+    """Return the decision in the last event before a moment, or None if it has no steps to show."""
+    replay = None if hides_steps(moment) else replay_decision(moment)
+    if replay is None:
+        return None
+    steps = list(_steps(replay, moment))
+    if not steps:
+        return None
+    results = [because for because in replay.because if because.reason.id in RESULT_WORDS]
+    check, outcome = _deciding_check(steps, results, moment.naming)
+    is_safe = proof_at(moment.history, moment.branch, moment.count) is not None
+    result = _result(results, moment.naming)
+    return Decision(tuple(_without_repeats(steps)), result, check, outcome, is_safe)
+
+
+def decision_line(moment: Moment) -> str:
+    """Return the check that decided the last event, or "". Heartbeats have a line only with a bug.
+
+    Most events are heartbeats, so this function is fast enough for all events of a run.
+    """
+    record = moment.last
+    if record is None or record.part <= 0:
+        return ""
+    because = record.because
+    if len(because) == 1 and because[0].reason.id in HEARTBEAT_IDS and not moment.variants:
+        return ""
+    decision = decision_at(moment)
+    return "" if decision is None else decision.line
+
+
+def decider_prefix(server: int, phrase: Phrase, naming: Naming, *, has_several_actors: bool) -> str:
+    """Return whose check the line below a phrase is, unless this server is its subject and acts alone."""
+    is_clear = not has_several_actors and phrase.subject == server and only_subject(phrase.items[0])
+    return "" if is_clear else f"{naming.name(server)}: "
+
+
+def deciding_rule(record: Record) -> str:
+    """Return the id of the rule in the rule book that decided an event, or ""."""
+    reasons = [because.reason for because in record.because if because.reason.id in RESULT_WORDS]
+    results = [reason.rule for reason in reversed(reasons) if reason not in _AFTER_STEP_DOWN]
+    return next(filter(None, (*results, *fired(record))), "")
+
+
+def _marked(phrase: StepPhrase) -> str:
+    return MARKS[phrase.holds] + phrase.with_effect
+
+
+def _steps(replay: DecisionReplay, moment: Moment) -> Iterator[DecisionStep]:
+    cluster = known_cluster(moment, replay.server.id)
+    phrases = RulePhrases(replay.server, replay.happened, moment.naming, cluster)
+    results = {because.reason for because in replay.because if because.reason.id in RESULT_WORDS}
+    for call in replay.calls:
+        phrase = correct = phrases.of(call.name)(call.result, *call.arguments)
+        if call.expected is not call.result and call.expected != call.result:
+            in_raft = attrs.evolve(phrases, cluster=moment.history.settings.cluster)
+            correct = in_raft.of(call.name)(call.expected, *call.arguments)
+        if call.values is not None:
+            phrase = _written_phrase(call, call.values, is_detail=bool(phrase and phrase.is_detail))
+            if call.name == "quorum" and phrases.votes is Counted.PRE_VOTES:
+                phrase = replace(phrase, text=f"for pre-votes: {phrase.text}")
+            correct = phrase if call.result == call.expected else correct
+        if correct != phrase:
+            skipped = StepPhrase("skips this step")
+            yield DecisionStep(call.name, phrase or skipped, _marked(correct or skipped))
+        elif phrase is not None:
+            explained = _REPEATED_CHECKS.get(call.name)
+            if explained and results and results.isdisjoint(explained):
+                phrase = replace(phrase, is_detail=True)
+            yield DecisionStep(call.name, phrase)
+
+
+def _written_phrase(call: RuleCall, values: Mapping[str, int], *, is_detail: bool) -> StepPhrase:
+    """Return the step of a written condition, such as “changed rule with votes = 2”."""
+    # A condition for commits holds if it raises the commit index, which is the last argument.
+    holds = call.result if isinstance(call.result, bool) else call.result > call.arguments[-1]
+    named = ", ".join(f"{name} = {number}" for name, number in values.items())
+    return StepPhrase(f"changed rule with {named}" if named else "changed rule", holds, is_detail)
+
+
+def _without_repeats(steps: Iterable[DecisionStep]) -> Iterator[DecisionStep]:
+    """Omit equal steps, and shorten a long series of steps of the same rule."""
+    counts: Counter[tuple[str, bool]] = Counter()
+    for step in dict.fromkeys(steps):
+        kind = step.rule, bool(step.correct)
+        counts[kind] += 1
+        if counts[kind] <= _MOST_REPEATED:
+            yield step
+        elif counts[kind] == _MOST_REPEATED + 1:
+            yield DecisionStep(step.rule, StepPhrase("and so on", is_detail=True))
+
+
+def _deciding_check(
+    steps: list[DecisionStep], results: list[Explanation], naming: Naming
+) -> tuple[DecisionStep | None, str]:
+    """Return the step that decided the main result of an event, and the words for what it decided.
+
+    The main result is the first one, because the others follow from it. But what a bug did matters more.
+    """
+    decided: list[tuple[DecisionStep, str]] = []
+    for result in sorted(results, key=lambda result: result.reason in _ON_THE_WAY):
+        checks = _steps_among(steps, RESULT_CHECKS[result.reason.id])
+        decided += [(step, step.phrase.effect or _result_words(result, naming)) for step in checks]
+    changed = [(step, outcome) for step, outcome in decided if step.correct]
+    changed += [(step, step.phrase.effect) for step in steps if step.correct]
+    return (*changed, *decided, (None, ""))[0]
+
+
+def _steps_among(steps: list[DecisionStep], checks: Checks) -> list[DecisionStep]:
+    """Return the steps that lead to the result of these checks, the most informative one first."""
+    used = (step for rule in checks.rules for step in steps if step.rule == rule)
+    found = [step for step in used if _leads_to_result(step.phrase, checks)]
+    return sorted(found, key=lambda step: step.phrase.is_detail)
+
+
+def _leads_to_result(phrase: StepPhrase, checks: Checks) -> bool:
+    if phrase.holds is None:
+        return not phrase.is_detail
+    return checks.hold in (None, phrase.holds)
+
+
+def _result(results: list[Explanation], naming: Naming) -> str:
+    if results and results[0].reason is why.STEP_DOWN and results[-1].reason in _AFTER_STEP_DOWN:
+        results = results[:-1]
+    final = [result for result in results[:-1] if result.reason not in _ON_THE_WAY] + results[-1:]
+    return ", ".join(dict.fromkeys(_result_words(result, naming) for result in final))
+
+
+def _result_words(result: Explanation, naming: Naming) -> str:
+    return Explanation(result.reason, result.values, naming).format(RESULT_WORDS[result.reason.id])

@@ -1,0 +1,1 @@
+"""What one event or one wave has caused, in words."""

@@ -1,0 +1,80 @@
+"""Choose the words for a milestone in the band below the stage."""
+
+from raftviz.core.explain.findings.effects import milestone_effect
+from raftviz.core.explain.wordings.effect_text import EffectText, is_unusual
+from raftviz.core.explain.wordings.field_text import log_size
+from raftviz.core.session.milestones import Milestone, MilestoneKind
+from raftviz.core.sim.actions.servers import unsaved_state_text
+from raftviz.core.sim.actions.types import Wipe
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.fault_reasons import RESTART
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, Status
+from raftviz.raft import reasons as why
+from raftviz.raft.sentences import Text, paragraph, say
+
+
+def milestone_words(milestone: Milestone, moment: Moment) -> EffectText:
+    """Return the words for the effect that makes an event a milestone."""
+    return EffectText(milestone_effect(milestone, moment.branch), moment)
+
+
+def band_sentence(milestone: Milestone, moment: Moment) -> Text:
+    """Return the effect with its reason, or an empty text if the reasons of the event say more."""
+    record = moment.branch[milestone.number]
+    event = record.event
+    match milestone.kind:
+        case MilestoneKind.ACTION if record.has(RESTART):
+            return _restart(milestone.number, moment)
+        case MilestoneKind.ACTION if isinstance(event, Acted) and isinstance(event.act, Wipe):
+            wiped = say("{me} lost all data on its disk.", me=moment.naming.mention(record.part))
+            return "" if event.note or moment.secrecy.shows_terms else wiped
+        case MilestoneKind.ACTION | MilestoneKind.RETRY | MilestoneKind.CATCH_UP:
+            is_told = False
+        case MilestoneKind.TIE | MilestoneKind.MAJORITY | MilestoneKind.OVERWRITE:
+            is_told = True
+        case MilestoneKind.WIN:
+            is_told = record.has(why.WIN_ELECTION)
+        case MilestoneKind.STEP_DOWN:
+            is_told = record.has(why.STEP_DOWN)
+        case MilestoneKind.COMMIT:
+            is_told = milestone.is_own or record.has(why.LEADER_COMMITS)
+        case _:
+            is_told = milestone.is_own
+    return (
+        milestone_words(milestone, moment).whole
+        if is_told and not is_unusual(record, moment)
+        else ""
+    )
+
+
+def _restart(number: int, moment: Moment) -> Text:
+    """Say what is left if the crash has lost unsaved data, and that applied entries are applied again."""
+    record = moment.branch[number]
+    after, me = record.after, moment.naming.mention(record.part)
+    while isinstance(record.before, Host) and record.before.status is Status.CRASHED:
+        earlier = moment.branch.last_change(record.part, number)
+        if earlier is None:
+            return ""
+        number, record = earlier, moment.branch[earlier]
+    before, secrecy = record.before, moment.secrecy
+    if not (isinstance(before, Host) and isinstance(after, Host)) or before.unknown | after.unknown:
+        return ""
+    again: Text = ""
+    kept = after.server.persistent
+    is_repeated = min(before.server.last_applied, kept.log.last_index) > kept.log.snapshot_index
+    concludes = not (secrecy.hides_conclusions or moment.history.is_bug_hunt)
+    if is_repeated and concludes and secrecy.shows_terms:
+        again = say("It applies its entries again when it learns that they are <committed>.")
+    if not unsaved_state_text(before.server.persistent, kept):
+        template = "{me} restarted with the <term>, the <vote> and the log from its disk."
+        return again and paragraph(say(template, me=me), again)
+    whom = "itself" if kept.voted_for == after.id else moment.naming.mention(kept.voted_for)
+    left = say(
+        "{me} restarted with only what its disk had: <term> {term}, {vote} and {entries}.",
+        me=me,
+        term=kept.current_term,
+        vote=say("a <vote> for {whom}", whom=whom) if kept.voted_for else say("no <vote>"),
+        entries=log_size(kept.log),
+    )
+    return paragraph(left, again)

@@ -1,0 +1,1 @@
+"""What a violation costs, and which servers and entries show it."""

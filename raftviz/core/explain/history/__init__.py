@@ -1,0 +1,1 @@
+"""The lines of *History*, and the titles of branches."""

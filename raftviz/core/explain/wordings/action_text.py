@@ -1,0 +1,53 @@
+"""Describe an action for the timeline and for lists of events, such as “crash S1”.
+
+The text does not say whether a user, a lesson or a file performed the action, because the history
+does not store this.
+"""
+
+import attrs
+
+from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.scenario.action_grammar import act_phrase
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Acted
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
+
+ACTION_LABEL = as_phrase("Action: ")
+
+
+def event_words(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
+    """Return the description of an action. If the action had no effect, the description says why.
+
+    ``part`` is the id of the server or client that the action changed. The description contains the
+    name of this server instead of words such as “the leader”. If the action changed a message,
+    ``message`` describes this message.
+    """
+    act = event.act
+    # A transfer of the leadership changes the leader, but names the next leader.
+    if isinstance(act, acts.ServerAction) and not isinstance(act, acts.TransferLeadership):
+        act = attrs.evolve(act, target=part) if part > 0 else act
+    elif isinstance(act, acts.Request) and part < 0:
+        act = attrs.evolve(act, client=-part)
+    said = {"choice": str(message)}
+    if isinstance(act, acts.VariantAction) and act.is_named:
+        said["variant"] = bug_words((act.variant,))
+    words = naming_targets(act_phrase(act, naming, **said), act)
+    note = event.note_words(naming)
+    return Phrase((words, f" (no effect: {note})")) if note else words
+
+
+def naming_targets(words: str, act: acts.Action) -> Phrase:
+    """Return words about an action, which name its servers."""
+    targets = tuple(target for target in act.targets if isinstance(target, int))
+    named = Phrase((words,), act.word, mention=Mention("address", targets))
+    return needing("other_servers", named) if named.servers - {1} else named
+
+
+def act_sentence(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
+    """Return an action as a sentence for a list of events."""
+    return say(
+        "{label}{words}.",
+        label=ACTION_LABEL,
+        words=event_words(event, part, message, naming=naming),
+    )

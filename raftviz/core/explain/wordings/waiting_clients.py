@@ -1,0 +1,131 @@
+"""Say why clients get no response at the servers where they wait (§8)."""
+
+from raftviz.core.explain.findings.receipts import is_rejected
+from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import PAUSED, Host
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.links.partition import is_connected
+from raftviz.core.sim.moment_counts import known_cluster
+from raftviz.core.sim.quorum_counts import Counted, would_suffice
+from raftviz.raft.server import Leader, Server
+from raftviz.system.word_lists import listed
+
+REJECTED = "{clients} {wait}, because {server} was not the leader and rejected the {request}."
+HAS_CRASHED = "{clients} {wait} at {server}, which has crashed."
+IS_PAUSED = "{clients} {wait} at {server}, which is paused."
+DISK_FULL = "{clients} {wait} at {server}, whose disk is full."
+CUT_OFF = "{clients} {wait} at {server}, which reaches too few servers."
+DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
+HELD = "{clients} {wait} at {server}, because a message is held."
+LOST = "{clients} {wait} at {server}, because a request or its response was lost."
+OVERDUE = "{clients} {wait} at {server}, which has not responded yet."
+
+_MOST_NAMES = 4
+"""A sentence counts the clients if it would have to name more than this number."""
+
+
+def waiting_note(moment: Moment) -> str:
+    """If the servers have done all that they can, say why clients still wait. Otherwise return an empty text."""
+    clients = [client for client in moment.state.clients.values() if client.operation]
+    if not clients or any(client.retries for client in clients):
+        return ""
+    is_settled = all(_is_settled(moment, host) for host in moment.state.hosts.values())
+    return waiting_reasons(moment) if is_settled else ""
+
+
+def waiting_reasons(moment: Moment) -> str:
+    """In free play, return one sentence for all clients that wait at the same server for the same reason."""
+    secrecy = moment.secrecy
+    if not moment.is_free_play or secrecy.hides_cluster or not secrecy.shows_outlook:
+        return ""
+    name = moment.naming.name
+    groups: dict[tuple[str, int], list[str]] = {}
+    for client in moment.state.clients.values():
+        if client.operation and (reason := why_waiting(moment, client)):
+            groups.setdefault((reason, client.operation.asked), []).append(name(client.id))
+    return " ".join(
+        reason.format(
+            clients=listed(names) if len(names) <= _MOST_NAMES else f"{len(names)} clients",
+            wait="wait" if names[1:] else "waits",
+            request="requests" if names[1:] else "request",
+            server=name(server),
+        )
+        for (reason, server), names in groups.items()
+    )
+
+
+def why_waiting(moment: Moment, client: Client) -> str:
+    """Return the template of the reason, or an empty text if the client retries or can expect a response."""
+    operation, state = client.operation, moment.state
+    if operation is None or not operation.waits:
+        return ""
+    own = [
+        flight for flight in state.flights.values() if client.id in (flight.source, flight.target)
+    ]
+    if own:
+        return HELD if all(isinstance(flight, HeldFlight) for flight in own) else ""
+    if is_rejected(moment, client):
+        return REJECTED
+    host = state.hosts[operation.asked]
+    if not host.is_up:
+        return IS_PAUSED if host.status is PAUSED else HAS_CRASHED
+    return DISK_FULL if host.disk.full else _why_unanswered(moment, host, operation)
+
+
+def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
+    """Return why a running server sends no response."""
+    server, command, history = host.server, operation.command, moment.history
+    sent = moment.branch.last_change(command.client, moment.count) or 0
+    leads = isinstance(server.role, Leader)
+    if not leads and isinstance(history.host_at(moment.branch, host.id, sent).server.role, Leader):
+        return DEPOSED
+    if leads and not _reaches_quorum(moment, server, Counted.COPIES):
+        return CUT_OFF
+    unapplied = server.log.slice(server.last_applied + 1, server.log.last_index)
+    has_entry = any(entry.command and entry.command.client == command.client for entry in unapplied)
+    # A read can wait outside the log, and a response can wait for the disk.
+    if not (has_entry or server.replica.is_read(command.text) or host.disk.writes):
+        return LOST
+    is_overdue = moment.time_us - moment.branch[sent].time_us > history.settings.client_timeout_us
+    return OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
+
+
+def _is_settled(moment: Moment, host: Host) -> bool:
+    """Return whether a server has nothing to copy or to commit, and no election to win."""
+    if not host.can_write:
+        return True
+    server = host.server
+    reached = _reached(moment, server)
+    if not isinstance(server.role, Leader):
+        has_leader = any(isinstance(other.role, Leader) for other in reached)
+        return has_leader or not _reaches_quorum(moment, server, Counted.VOTES)
+    members = known_cluster(moment, server.id).configuration_of(server).members
+    followers = [other for other in reached if other.id in members]
+    if any(_progress(other) != _progress(server) for other in followers):
+        return False
+    has_heartbeats = not moment.network.is_whiteboard
+    if has_heartbeats and any(other.commit_index < server.commit_index for other in followers):
+        return False
+    log = server.log
+    has_open_entry = server.commit_index < log.last_index and log.last_term == server.current_term
+    return not (has_open_entry and _reaches_quorum(moment, server, Counted.COPIES))
+
+
+def _progress(server: Server) -> tuple[int, int, int]:
+    return server.current_term, server.log.last_index, server.log.last_term
+
+
+def _reached(moment: Moment, server: Server) -> list[Server]:
+    """Return the working servers with which a server can exchange messages, including itself."""
+    state = moment.state
+    return [
+        host.server
+        for host in state.hosts.values()
+        if host.can_write and is_connected(state.network, server.id, host.id)
+    ]
+
+
+def _reaches_quorum(moment: Moment, server: Server, what: Counted) -> bool:
+    reached = [other.id for other in _reached(moment, server)]
+    return would_suffice(known_cluster(moment, server.id), server, what, reached)
