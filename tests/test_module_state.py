@@ -21,8 +21,6 @@ ALLOWED = {
 # This code sees only simulations and clusters that raftviz has started. Their servers are S1, S2 and so on.
 WITHOUT_RECORDINGS = (
     "core/explain/decisions/decision_text.py",
-    "core/explain/moves/story_text.py",
-    "core/explain/moves/story_voice.py",
     "tools/consequences/",
     *(
         "core/sim/",

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 import attrs
 from msgspec.structs import replace
 
-from raftviz.raft.sentences import NAME, Idea, Mention, Phrase, Text, as_phrase, enumerated
+from raftviz.raft.sentences import NAME, NAMES, Idea, Mention, Phrase, Text, as_phrase, enumerated
 from raftviz.system.word_lists import listed
 
 Address = int
@@ -64,7 +64,7 @@ class Naming:
 
     def mentions(self, addresses: Iterable[Address]) -> Phrase:
         """Return ``names`` for a sentence."""
-        return enumerated(map(self.mention, sorted(addresses) or [0]))
+        return enumerated(map(self.mention, sorted(addresses) or [0])).of_kind(NAMES)
 
     def renamed(self, text: Text) -> Phrase:
         """Return a phrase with these names of the clients. Stored reasons and violations have names such as C1."""

@@ -9,6 +9,7 @@ its ``servers``, and a lesson that has not introduced terms shows it ``without("
 | ``{index:entry}``, ``{index:Entry}`` | “entry 4”, which names this entry |
 | ``<term>`` | a word of ``WORDS``, which stands for an idea. One mark for each idea is enough |
 | ``[ in <term> {term}]`` | an optional part. ``without`` omits it instead of the whole sentence |
+| ``, <because> `` | the beginning of a reason, which ``split_reason`` can separate |
 | a full stop before a space or at the end | the end of a sentence |
 | a backslash | makes the next character plain |
 """
@@ -43,8 +44,8 @@ _WORDS_OF_IDEAS: dict[Idea, str] = {
 WORDS = {word: idea for idea, words in _WORDS_OF_IDEAS.items() for word in words.split()}
 
 
-NAME, ENTRY_NUMBER = "name", "entry"
-"""The kinds of the phrases for a server or client, and for a field such as ``{index:entry}``."""
+NAME, NAMES, ENTRY_NUMBER = "name", "names", "entry"
+"""The kinds of the phrases for a server or client, for a list of them, and for a field such as ``{index:entry}``."""
 
 
 class Mention(NamedTuple):
@@ -175,6 +176,18 @@ Text = str | Phrase
 
 NOTHING_SAID = Phrase(())
 
+_BECAUSE = Phrase((", because ",), idea="subclause")
+
+
+def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
+    """Return a sentence without its reason, and the clause of this reason. The clause can be empty."""
+    for phrase in sentence.walk():
+        if _BECAUSE in phrase.parts:
+            at = phrase.parts.index(_BECAUSE)
+            fact = replace(phrase, parts=phrase.parts[:at])
+            return sentence.replaced(phrase, fact), Phrase(phrase.parts[at + 1 :])
+    return sentence, NOTHING_SAID
+
 
 def as_phrase(text: Text) -> Phrase:
     """Return a phrase with this text."""
@@ -232,7 +245,9 @@ def capitalized(text: Text) -> Text:
 # Templates
 
 
-_TOKEN = re.compile(r"\\.|\{[^{}]*\}|<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].]+|.", re.DOTALL)
+_TOKEN = re.compile(
+    r"\\.|\{[^{}]*\}|, <because> |<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].,]+|.", re.DOTALL
+)
 
 
 class _Field(NamedTuple):
@@ -317,4 +332,4 @@ def _piece(token: str) -> Text | _Field:
         return _Field(name, form)
     if inner and token[0] == "<":
         return Phrase((inner,), idea=WORDS[inner.lower().replace(" ", "_")])
-    return token.removeprefix("\\")
+    return _BECAUSE if token == ", <because> " else token.removeprefix("\\")

@@ -57,13 +57,21 @@ class ChangeKind(IntEnum):
     KEPT_VOTE = auto()  # A bug has carried a vote into a later term.
     TERM = auto()
     OWN_VOTE = auto()
-    SAVE = auto()
+    SAVED_ENTRIES = auto()
+    SAVED_SNAPSHOT = auto()
+    SAVED_VOTE = auto()
+    SAVED_TERM = auto()
+    FINISHED_WRITE = auto()  # It has added none of these to the disk.
     LOST_MESSAGE = auto()
     DETAIL = auto()  # another visible part of the state, such as a tally or the state machine
 
 
 INTERRUPTIONS = frozenset(kind for kind in ChangeKind if kind <= ChangeKind.DISK_REPLACED)
 """What happens to a server from outside of Raft."""
+
+SAVES = frozenset(
+    kind for kind in ChangeKind if ChangeKind.SAVED_ENTRIES <= kind <= ChangeKind.FINISHED_WRITE
+)
 
 NEW_ROLES = frozenset({
     ChangeKind.WIN, ChangeKind.STEP_DOWN, ChangeKind.ELECTION, ChangeKind.PRE_ELECTION,

@@ -1,4 +1,4 @@
-"""Changes in the context of their run: which commits are new, and which changes belong together."""
+"""Changes in the context of their run: which commits are new, what belongs together, and what matters most."""
 
 from collections.abc import Hashable, Iterable, Iterator
 
@@ -7,8 +7,29 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
+from raftviz.core.sim.fault_reasons import DECIDED, OWN_RULE
 from raftviz.core.sim.history import Branch
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
+from raftviz.raft.server import Candidate
+
+MINOR_REASONS = {
+    why.COUNT_COPY,
+    why.NOTHING_NEW,
+    why.ALREADY_DURABLE,
+    why.IGNORE_LATE_VOTE,
+    why.IGNORE_LATE_ANSWER,
+    extensions.IGNORE_LATE_PRE_VOTE,
+    extensions.COUNT_PRE_VOTE,
+    extensions.LEARNER_CAUGHT_UP,
+    extensions.CONTINUE_CHANGE,
+    extensions.NOTE_READ_INDEX,
+}
+"""If an event also has other reasons, its title and its headline do not mention these reasons."""
+
+ROUTINE_REASONS = {*MINOR_REASONS, why.FOLLOW_LEADER, why.HEAR_HEARTBEAT, why.SEND_HEARTBEAT}
+"""A wave tells these reasons only if their event has no other news."""
 
 _SHARED = (Kind.VOTE, Kind.COPY, Kind.DELETION, Kind.KNOWN_COMMIT)
 """The kinds of changes that a request can cause on several servers."""
@@ -45,3 +66,18 @@ def merged(changes: Iterable[Change]) -> list[Change]:
         entries = min(known.entries, change.entries, key=len)
         groups[key] = replace(known, kind=kind, servers=servers, entries=entries)
     return [*groups.values()]
+
+
+def rank(change: Change) -> int:
+    """Return how much a change matters beside others: the lower, the more. Usually its kind decides."""
+    reason = change.because.reason if change.because else None
+    match change.kind:
+        case Kind.DECISION if reason in (DECIDED, OWN_RULE):
+            return 0
+        case Kind.DECISION if reason in ROUTINE_REASONS:
+            return Kind.DETAIL
+        case Kind.REFUSAL if isinstance(change.server.role, Candidate):
+            return Kind.PRE_VOTE  # A rival always refuses, so the other voters decide.
+        case Kind.COPY if not any(entry.command or entry.configuration for entry in change.entries):
+            return Kind.CONFIRMATION  # A no-op matters less than a rival that gives up.
+    return change.kind

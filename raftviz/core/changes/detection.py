@@ -5,7 +5,7 @@ Neither the simulation nor the checker uses them. If a recording lacks a field, 
 
 from collections.abc import Iterator
 
-from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.actions.types import RestoreBackup, Wipe
 from raftviz.core.sim.clients.client import Client
@@ -16,7 +16,7 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
-from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.raft.server import Candidate, Leader, Persistent, PreCandidate, Server
 
 _ANSWERS = {
     Kind.REFUSAL: (
@@ -38,7 +38,7 @@ _ANSWERS = {
 
 _KIND_OF_REASON = {reason.id: kind for kind, reasons in _ANSWERS.items() for reason in reasons}
 
-UNSEEN = frozenset({*_ANSWERS, Kind.DECISION, Kind.SAVE, Kind.LOST_MESSAGE})
+UNSEEN = frozenset({*_ANSWERS, *SAVES, Kind.DECISION, Kind.LOST_MESSAGE})
 """The kinds that leave the ``shown_state`` of a server as it was."""
 
 _FOLLOWING = why.STEP_DOWN, why.FOLLOW_LEADER, why.STEP_DOWN_IN_TERM
@@ -60,7 +60,7 @@ _REASONS = {
     Kind.COMMIT_INDEX: (why.FOLLOWER_COMMITS,),
     Kind.INSTALL: (why.INSTALL, why.INSTALL_AND_DELETE),
     Kind.SNAPSHOT: (why.COMPACT,),
-    Kind.SAVE: (why.ALREADY_DURABLE,),
+    **dict.fromkeys(SAVES, (why.ALREADY_DURABLE,)),
 }
 """The reasons that can explain each change of the state."""
 
@@ -125,10 +125,12 @@ def _of_host(record: Record, before: Host, after: Host) -> _Found:
     event, old, new = record.event, before.server, after.server
     if interruption := _interruption(record, before, after):
         yield interruption, (), 0
-    if type(event) is Wrote and not event.failed and "durable" not in after.unknown:
-        had, has = before.disk.durable.log, after.disk.durable.log
-        entries = has.slice(had.last_common_index(has) + 1, has.last_index)
-        yield Kind.SAVE, entries, has.snapshot_index * (has.snapshot_index > had.snapshot_index)
+    if (
+        type(event) is Wrote
+        and not event.failed
+        and "durable" not in before.unknown | after.unknown
+    ):
+        yield from _of_disk(before.disk.durable, after.disk.durable)
     if old is new or (old.log is new.log and shown_state(old) == shown_state(new)):
         return
     unknown = before.unknown | after.unknown
@@ -138,13 +140,16 @@ def _of_host(record: Record, before: Host, after: Host) -> _Found:
     if not interruption:
         found += () if "role" in after.unknown else _of_role(old, new)
         found += _of_vote(record, old, new) if knows_vote else ()
-        found += _of_log(old, new) if knows_log else ()
-        found += () if "commit_index" in unknown else _of_commit(record, old, new)
+        log = [*_of_log(old, new)] if knows_log else []
+        commit = [] if "commit_index" in unknown else [*_of_commit(record, old, new)]
+        # A commit can let a leader append the next change of the members.
+        commits_first = record.has(why.LEADER_COMMITS) and new.commit_index <= old.log.last_index
+        found += commit + log if commits_first else log + commit
         if knows_log and old.log.snapshot_index != new.log.snapshot_index:
             kind = Kind.INSTALL if record.has(*_REASONS[Kind.INSTALL]) else Kind.SNAPSHOT
             found.append((kind, (), new.log.snapshot_index))
     elif knows_log and (lost := deleted_entries(old, new)):
-        found.append((Kind.LOST_ENTRIES, lost, 0))
+        found.insert(0, (Kind.LOST_ENTRIES, lost, 0))
     yield from found
     if not found and shown_state(old) != shown_state(new):
         yield Kind.DETAIL, (), 0
@@ -158,6 +163,18 @@ def _interruption(record: Record, before: Host, after: Host) -> Kind | None:
         return _STATUSES.get(after.status_word, start)
     is_replaced = type(record.event) is Acted and type(record.event.act) in (Wipe, RestoreBackup)
     return Kind.DISK_REPLACED if is_replaced else None
+
+
+def _of_disk(old: Persistent, new: Persistent) -> _Found:
+    """Yield the most important part of what a write has saved."""
+    if entries := new.log.slice(old.log.last_common_index(new.log) + 1, new.log.last_index):
+        yield Kind.SAVED_ENTRIES, entries, 0
+    elif new.log.snapshot_index > old.log.snapshot_index:
+        yield Kind.SAVED_SNAPSHOT, (), new.log.snapshot_index
+    elif new.voted_for and (old.current_term, old.voted_for) != (new.current_term, new.voted_for):
+        yield Kind.SAVED_VOTE, (), new.voted_for
+    else:
+        yield Kind.SAVED_TERM if new.current_term > old.current_term else Kind.FINISHED_WRITE, (), 0
 
 
 def _forgotten(old: Server, new: Server) -> _Found:

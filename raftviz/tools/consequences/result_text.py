@@ -3,7 +3,7 @@
 from raftviz.core.explain.findings.receipts import receipt_for, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.harms.harm_text import rival_words
 from raftviz.core.explain.harms.visible_harm import ticket_words
-from raftviz.core.explain.moves.story_voice import StoryVoice
+from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.decisions.decision import OpenDecision
@@ -11,6 +11,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.core.sim.world import World
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader, Server, role_name
@@ -33,7 +34,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     """Return the lines about a harm, and about the same actions with Raft's answer."""
     if harm.property not in HARMS:
         return _of_further_harm(harm, decision)
-    voice = StoryVoice(decision.server.id)
+    voice = Voice(STANDARD_NAMING, decision.server.id)
     unknown = str(harm.explanation), "This does not happen."
     later = yours.branch[harm.event].after
     earlier = yours.branch[harm.earlier].after if harm.earlier >= 0 else None
@@ -43,7 +44,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
         term, leaders = later.server.current_term, {earlier.id, later.id}
         has = "has" if all(leads(yours.hosts[leader]) for leader in leaders) else "has had"
         return (
-            f"Term {term} {has} two leaders: {voice.names(leaders)}.",
+            f"Term {term} {has} two leaders: {voice.names(*leaders)}.",
             f"Term {term} has at most one leader.",
         )
     first, second = (
@@ -55,8 +56,8 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     if _is_confirmed(old, yours.moment) and _is_gone(old, later.server, yours):
         return _of_loss(old, is_kept=_is_confirmed(old, rafts.moment))
     both = (
-        f"{voice.name(earlier.id)} executed {rival_words(old, new)}, "
-        f"but {voice.name(later.id)} later executed {rival_words(new, old)}"
+        f"{voice.names(earlier.id)} executed {rival_words(old, new)}, "
+        f"but {voice.names(later.id)} later executed {rival_words(new, old)}"
     )
     return f"As entry {harm.index}, {both}.", _AGREEMENT
 

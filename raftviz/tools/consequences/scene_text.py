@@ -41,6 +41,6 @@ def scene_text(
             if answers:
                 times = f"{answers} more times" if answers > 1 else "again"
                 opening += f", and you decide the same way {times}"
-    return move_text(
-        before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id
+    return str(
+        move_text(before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id)
     )

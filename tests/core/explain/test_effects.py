@@ -5,8 +5,7 @@ from random import Random
 import attrs
 import pytest
 
-from raftviz.core.explain.findings.effects import effects_since, merged
-from raftviz.core.explain.wordings.effect_text import EffectText
+from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move
@@ -61,7 +60,7 @@ def test_a_follower_only_learns_of_a_commit():
 )
 def test_the_chronicle_and_the_result_of_a_move_have_the_same_words(moves, kind):
     session = board(moves)
-    text = EffectText(only(kind, session), session.moment)
+    text = ChangeText(only(kind, session), session.moment)
     assert str(text.sentence) in [line.text for line in lines(session)]
     assert sentence(session) == f"{text.sentence} {text.reason}"
 
@@ -72,14 +71,14 @@ def test_the_chronicle_and_the_result_of_a_move_have_the_same_words(moves, kind)
 def test_an_open_question_hides_the_reason(moves, kind):
     session = board(moves)
     asked = attrs.evolve(session.moment, secrecy=OPEN_QUESTION)
-    assert not EffectText(only(kind, session), asked).reason
+    assert not ChangeText(only(kind, session), asked).reason
 
 
 @pytest.mark.parametrize("seed", range(runs(10, 300)))
 def test_each_effect_but_an_action_has_one_sentence(seed):
     end = played(random_scenario(Random(seed))).moment
     for effect in effects_since(0, end):
-        text = EffectText(effect, moment_after(end, effect.number + 1))
+        text = ChangeText(effect, moment_after(end, effect.number + 1))
         assert str(text.whole).startswith(str(text.sentence))
         assert effect.kind is MilestoneKind.ACTION or text.sentence.end == "."
 

@@ -6,8 +6,8 @@ import pytest
 from raftviz.core.analysis.answers import answers_at
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at
-from raftviz.core.explain.moves.story_text import entry_names
 from raftviz.core.explain.wordings.answer_text import election_outlook
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import (
     ONLY_WATCHING,
@@ -170,7 +170,7 @@ def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
     log = session.moment.state.hosts[1].server.log
     changes = tuple(log[index] for index, _ in log.configurations)
-    assert entry_names(changes) == "the joint entry and the list of members"
+    assert distinct_entries_words(changes) == "the joint entry and the list of members"
 
 
 def test_a_heartbeat_tells_that_it_has_ended_a_candidacy() -> None:

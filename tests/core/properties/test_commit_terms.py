@@ -2,7 +2,9 @@
 
 import pytest
 
-from raftviz.core.explain.findings.effects import effects_since, is_uncounted_copy
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
+from raftviz.core.explain.findings.copies import is_uncounted_copy
 from raftviz.core.properties.properties import COMMITTED_ENTRIES_KEPT, LEADER_COMPLETENESS
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
@@ -73,7 +75,8 @@ def test_no_sentence_may_call_the_overwrite_harmless():
     session = after(COMMIT_IN_TERM_3, COMMIT_IN_TERM_1)
     booking, first = session.moment.state.hosts[2].server.log[1], session.moment.count
     moment = play(session, OVERWRITE).moment
-    deletion = next(iter(effects_since(first, moment)))
+    changes = changes_between(moment.branch, first, moment.count)
+    deletion = next(change for change in changes if change.kind is ChangeKind.DELETION)
     assert not is_uncounted_copy(booking, deletion, moment)
 
 

@@ -33,13 +33,13 @@ from raftviz.core.explain.events.subject import (
     harm_subject,
     subject_of,
 )
-from raftviz.core.explain.events.wave_text import wave_section, wave_statements
+from raftviz.core.explain.events.wave_text import wave_section, wave_text
 from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
+from raftviz.core.explain.wordings.count_text import late_votes
 from raftviz.core.explain.wordings.message_words import decision_of
-from raftviz.core.explain.wordings.statements import joined_statements
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
@@ -117,7 +117,7 @@ def _told_wave(
         return attrs.evolve(point, subject=only_named(point))
     end, main = wave.end, shown_headline(moment_headline(explained, violations), explained)
     section = wave_section(wave) or main.section
-    told = Headline(joined_statements(wave_statements(wave), end.naming), section)
+    told = Headline(wave_text(wave), section)
     told = shown_headline(told, explained)
     if main.violation:  # The harm comes first, because a narrow caption omits the end.
         phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
@@ -248,7 +248,7 @@ def _completed(
     if phrase.kind == MilestoneKind.WIN.name:
         phrase = milestone_words(milestone, moment).whole.of_kind(phrase.kind)
     elif milestone.kind is MilestoneKind.WIN and moment.secrecy.hides_explanations:
-        phrase = paragraph(phrase, milestone_words(milestone, moment).late_votes)
+        phrase = paragraph(phrase, late_votes(milestone_words(milestone, moment).change, moment))
     if phrase.kind == MilestoneKind.APPEND.name and len(moment.state.hosts) - 1 <= _MOST_COPIES:
         flights = moment.state.flights.values()
         sent = [flight for flight in flights if decision_of(moment, flight) == explained.count - 1]

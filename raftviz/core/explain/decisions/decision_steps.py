@@ -15,7 +15,9 @@ from raftviz.core.explain.decisions.decision_replay import DecisionReplay, RuleC
 from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
 from raftviz.core.explain.decisions.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.explain.findings.guarantees import has_secret_bug
-from raftviz.core.explain.wordings.statements import only_subject
+from raftviz.core.explain.wordings.clauses import (
+    subject_name,
+)
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.moment_counts import known_cluster
@@ -133,7 +135,8 @@ def decision_line(moment: Moment) -> str:
 
 def decider_prefix(server: int, phrase: Phrase, naming: Naming, *, has_several_actors: bool) -> str:
     """Return whose check the line below a phrase is, unless this server is its subject and acts alone."""
-    is_clear = not has_several_actors and phrase.subject == server and only_subject(phrase.items[0])
+    name = subject_name(phrase)
+    is_clear = not has_several_actors and name and name.servers == {server}
     return "" if is_clear else f"{naming.name(server)}: "
 
 

@@ -1,7 +1,14 @@
 """Choose the words for a milestone in the band below the stage."""
 
-from raftviz.core.explain.findings.effects import milestone_effect
-from raftviz.core.explain.wordings.effect_text import EffectText, is_unusual
+from msgspec.structs import replace
+
+from raftviz.core.changes.change import INTERRUPTIONS, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import changes_between
+from raftviz.core.explain.findings.copies import COPIES
+from raftviz.core.explain.wordings.change_text import ChangeText
+from raftviz.core.explain.wordings.count_text import concludes, is_unusual
+from raftviz.core.explain.wordings.entry_words import MOST_NAMED
 from raftviz.core.explain.wordings.field_text import log_size
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.actions.servers import unsaved_state_text
@@ -13,14 +20,39 @@ from raftviz.core.sim.host import Host, Status
 from raftviz.raft import reasons as why
 from raftviz.raft.sentences import Text, paragraph, say
 
+_KINDS = {
+    MilestoneKind.ACTION: tuple(INTERRUPTIONS),
+    MilestoneKind.CAMPAIGN: (Kind.ELECTION, Kind.PRE_ELECTION),
+    MilestoneKind.VOTE: (Kind.VOTE, Kind.REPEATED_VOTE),
+    MilestoneKind.LOG_BEHIND: (Kind.REFUSAL, Kind.PRE_REFUSAL),
+    MilestoneKind.WIN: (Kind.WIN,),
+    MilestoneKind.STEP_DOWN: (Kind.STEP_DOWN,),
+    MilestoneKind.REQUEST: (Kind.REQUEST,),
+    MilestoneKind.DETOUR: (Kind.REDIRECT,),
+    MilestoneKind.RETRY: (Kind.RETRY,),
+    MilestoneKind.RESPONSE: (Kind.RESPONSE,),
+    MilestoneKind.APPEND: (Kind.APPEND,),
+    MilestoneKind.OVERWRITE: (Kind.DELETION,),
+    MilestoneKind.COMMIT: (Kind.COMMIT, Kind.KNOWN_COMMIT),
+    **dict.fromkeys((*COPIES, MilestoneKind.CATCH_UP), (Kind.COPY, Kind.APPEND)),
+}
+"""The kinds of changes that each kind of milestone can tell."""
 
-def milestone_words(milestone: Milestone, moment: Moment) -> EffectText:
-    """Return the words for the effect that makes an event a milestone."""
-    return EffectText(milestone_effect(milestone, moment.branch), moment)
+
+def milestone_words(milestone: Milestone, moment: Moment) -> ChangeText:
+    """Return the words for the change that makes an event a milestone."""
+    number, record = milestone.number, moment.branch[milestone.number]
+    changes = changes_between(moment.branch, number, number + 1)
+    told = (change for change in changes if change.kind in _KINDS.get(milestone.kind, ()))
+    change = next(told, Change(Kind.DETAIL, number, record, (record.part,)))
+    # A milestone can omit entries, but a sentence that gives their range must not.
+    if len(milestone.entries) <= MOST_NAMED:
+        change = replace(change, entries=milestone.entries)
+    return ChangeText(change, moment, milestone)
 
 
 def band_sentence(milestone: Milestone, moment: Moment) -> Text:
-    """Return the effect with its reason, or an empty text if the reasons of the event say more."""
+    """Return the change with its reason, or an empty text if the reasons of the event say more."""
     record = moment.branch[milestone.number]
     event = record.event
     match milestone.kind:
@@ -63,8 +95,7 @@ def _restart(number: int, moment: Moment) -> Text:
     again: Text = ""
     kept = after.server.persistent
     is_repeated = min(before.server.last_applied, kept.log.last_index) > kept.log.snapshot_index
-    concludes = not (secrecy.hides_conclusions or moment.history.is_bug_hunt)
-    if is_repeated and concludes and secrecy.shows_terms:
+    if is_repeated and concludes(moment) and secrecy.shows_terms:
         again = say("It applies its entries again when it learns that they are <committed>.")
     if not unsaved_state_text(before.server.persistent, kept):
         template = "{me} restarted with the <term>, the <vote> and the log from its disk."

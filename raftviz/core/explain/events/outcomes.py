@@ -8,9 +8,14 @@ from collections.abc import Iterable
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import MINOR_REASONS
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import band_sentence, milestone_words
 from raftviz.core.explain.events.subject import MISTAKE
+from raftviz.core.explain.findings.copies import known_entries
 from raftviz.core.explain.harms.conflicts import harm_sentence, violation_since
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import refusal_argument
@@ -18,12 +23,17 @@ from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.moves.side_results import afterword
 from raftviz.core.explain.wordings.action_text import naming_targets
 from raftviz.core.explain.wordings.bug_text import titled_reasons
-from raftviz.core.explain.wordings.clauses import join_clauses
+from raftviz.core.explain.wordings.change_text import ChangeText
+from raftviz.core.explain.wordings.clauses import (
+    Voice,
+    as_sentence,
+    join_clauses,
+    shared,
+)
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.explain.wordings.event_text import event_sentence
-from raftviz.core.explain.wordings.exchanges import announced_commit
 from raftviz.core.explain.wordings.retry_text import client_retry_sentence, retry_sentence
-from raftviz.core.explain.wordings.statements import joined_statements
+from raftviz.core.explain.wordings.sent_requests import announced_commit
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import link_words
@@ -35,7 +45,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.actions.types import Cut, Restore
 from raftviz.core.sim.all_reasons import ALL_REASONS
-from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.fault_reasons import PARTITION
 from raftviz.core.sim.history import Moment, Record, hosts_at
 from raftviz.core.sim.host import Host
@@ -47,35 +57,23 @@ from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
-from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.reasons import COUNT_VOTE, Explanation, cited_sections
 from raftviz.raft.sentences import (
     ENTRY_NUMBER,
     Phrase,
     Text,
-    about_entries,
     as_phrase,
     paragraph,
     say,
+    split_reason,
 )
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
 
-MINOR_REASONS = {
-    why.COUNT_COPY,
-    why.NOTHING_NEW,
-    why.ALREADY_DURABLE,
-    why.IGNORE_LATE_VOTE,
-    why.IGNORE_LATE_ANSWER,
-    extensions.IGNORE_LATE_PRE_VOTE,
-    extensions.COUNT_PRE_VOTE,
-    extensions.LEARNER_CAUGHT_UP,
-    extensions.CONTINUE_CHANGE,
-    extensions.NOTE_READ_INDEX,
-}
-"""If an event also has other reasons, its title and its headline do not mention these reasons."""
+_MOST_WORDS = 15
+"""A longer headline loses its reason to the quiet line below it."""
 
 _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
@@ -94,6 +92,15 @@ class Headline:
     def sentence(self) -> str:
         """The text of the sentence."""
         return str(self.phrase)
+
+    @property
+    def lines(self) -> tuple[Phrase, Phrase]:
+        """The first sentence, and the others. The reason in a long first sentence moves to the others."""
+        first, *others = self.phrase.items or (self.phrase,)
+        if len(str(first).split()) <= _MOST_WORDS:
+            return first, paragraph(*others)
+        fact, reason = split_reason(first)
+        return fact, paragraph(as_sentence(reason), *others)
 
     @property
     def is_violation(self) -> bool:
@@ -143,13 +150,6 @@ def headline(record: Record, naming: Naming) -> Headline:
         return Headline(because.phrase, section)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
-    if because.reason is why.HEAR_HEARTBEAT and (known := _known_entries(record)):
-        sentence = say(
-            "{server} already had {known}, so its log stayed the same.",
-            server=naming.mention(record.part),
-            known=known,
-        )
-        return Headline(_with_content(sentence, record), "§5.3")
     if because.reason in (why.SEND_HEARTBEAT, why.RESEND_ENTRIES) and (
         sent := _sent_requests(record, naming)
     ):
@@ -211,24 +211,6 @@ def _compares_no_entries(record: Record) -> bool:
     return isinstance(host, Host) and not host.unknown and not host.server.log.last_index
 
 
-def _known_entries(record: Record) -> Text:
-    """If a server already stores all entries of a request, name them. Otherwise, return an empty text."""
-    host, event = record.before, record.event
-    message = event.flight.message if isinstance(event, Delivered) else None
-    if not (
-        isinstance(host, Host) and isinstance(message, AppendEntriesRequest) and message.entries
-    ):
-        return ""
-    first, last = message.entries[0].index, message.entries[-1].index
-    if host.unknown or (*host.server.log.slice_with_compacted(first, last),) != message.entries:
-        return ""
-    return (
-        say("{first:entry}", first=first)
-        if first == last
-        else about_entries(f"entries {first}–{last}", first, last)
-    )
-
-
 def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
     """Return the sentence about the last event before a moment, or about a property that it violated."""
     if viewpoint := moment.secrecy.viewpoint:
@@ -252,7 +234,7 @@ def _move_headline(move: PlayedMove, violations: list[Violation]) -> Headline:
         told = _event_headline(moment_after(moment, result.number + 1), ())
     # The usual sentence about a withheld commit already says what the leader waits for.
     is_said = not result.sentence and moment.branch[result.number].has(why.HOLD_COMMIT)
-    after = "" if is_said else afterword(move, result.effect)
+    after = "" if is_said else afterword(move, result.change)
     if result.before or after:
         told = attrs.evolve(told, phrase=paragraph(result.before, told.phrase, after))
     if retry := client_retry_sentence(move):
@@ -324,9 +306,27 @@ def event_headline(moment: Moment) -> Headline:
         return Headline(retry, "§5.1")
     return (
         _unknown_commit(moment, record)
+        or _answer(moment, record)
         or _heartbeat_headline(moment, record)
         or headline(_with_needed_votes(moment, record), moment.naming)
     )
+
+
+def _answer(moment: Moment, record: Record) -> Headline | None:
+    """If a server refuses its vote, or already has the entries of a request, say so as a wave does."""
+    because = _main_reason(record) if record.because else None
+    if because and because.reason is why.HEAR_HEARTBEAT and known_entries(record):
+        known = Change(Kind.DECISION, moment.count - 1, record, (record.part,), because)
+        return Headline(ChangeText(known, moment).sentence, "§5.3")
+    for change in changes_of(record, moment.count - 1):
+        if (
+            change.kind is Kind.REFUSAL
+            and because
+            and change.because == because
+            and (text := ChangeText(change, moment)).clause
+        ):
+            return Headline(text.with_reason.of_kind(because.reason.id), _section(because))
+    return None
 
 
 def _heartbeat_headline(moment: Moment, record: Record) -> Headline | None:
@@ -343,7 +343,7 @@ def _heartbeat_headline(moment: Moment, record: Record) -> Headline | None:
             statements.append(statement)
     if not statements:
         return None
-    sentence = joined_statements(statements, moment.naming)
+    sentence = Voice(moment.naming).tell(*shared(statements))
     return Headline(sentence.of_kind(why.SEND_HEARTBEAT.id), "§5.3")
 
 

@@ -1,70 +1,42 @@
-"""Tell a wave, event by event, from the recorded reasons.
+"""Tell a wave: first its most important change, then the others in their order.
 
-Most reasons of a wave have a clause that servers share. Any other reason keeps its own sentence, and so
-does each reason that says what a bug did. Then follow the changes that these sentences do not tell.
+Servers share a clause if they have done the same. A reason without a wording keeps its own sentence.
 """
 
 from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from raftviz.core.changes.change import ChangeKind
-from raftviz.core.changes.context import changes_between
+from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, SAVES, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import ROUTINE_REASONS, changes_between, rank
+from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.events.milestone_text import milestone_words
-from raftviz.core.explain.events.outcomes import MINOR_REASONS, headline, milestone_headline
-from raftviz.core.explain.wordings.effect_text import is_unusual
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
-from raftviz.core.explain.wordings.exchanges import sent_statements, shared_statement
-from raftviz.core.explain.wordings.server_changes import ServerChanges
-from raftviz.core.explain.wordings.statements import ChangedField, WaveStatement, finished_statement
+from raftviz.core.explain.events.outcomes import headline, milestone_headline
+from raftviz.core.explain.wordings import change_words as words
+from raftviz.core.explain.wordings.change_text import ChangeText
+from raftviz.core.explain.wordings.clauses import (
+    Clause,
+    Voice,
+    finished,
+    shared,
+)
+from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
-    Weight,
     milestone_at,
 )
-from raftviz.core.session.retries import REQUESTS
+from raftviz.core.session.retries import REQUESTS, request_of
 from raftviz.core.session.waves import Wave, only_saves
-from raftviz.core.sim.actions.types import RestoreBackup, Wipe
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.reasons import Explanation, Reason
-from raftviz.raft.sentences import NOTHING_SAID, Phrase
-
-_OF_CHANGES: dict[Reason, tuple[ChangedField, ...]] = {
-    why.STEP_DOWN: ("term",),
-    why.GRANT_VOTE: ("vote",),
-    why.LEADER_APPENDS: ("appended",),
-    why.STORE_ENTRIES: ("appended",),
-    why.REPLACE_ENTRIES: ("deleted",),
-    why.FOLLOWER_COMMITS: ("commit",),
-    why.INSTALL: ("snapshot",),
-    why.COMPACT: ("snapshot",),
-}
-"""The reasons that only name a change of these fields. Usually, the clause of the change stands for them."""
-
-_TOLD_BY_SENTENCE: dict[Reason, tuple[ChangedField, ...]] = {
-    **_OF_CHANGES,
-    why.START_ELECTION: ("role", "term"),
-    extensions.START_AFTER_PRE_VOTES: ("role", "term"),
-    extensions.TAKE_OVER: ("role", "term"),
-    extensions.ASK_PRE_VOTES: ("role",),
-    why.WIN_ELECTION: ("role", "term"),
-    why.STAY_LEADER: ("term",),
-    why.STEP_DOWN_IN_TERM: ("role",),
-    extensions.LOSE_QUORUM: ("role",),
-    extensions.LEAVE_CLUSTER: ("role",),
-    extensions.APPEND_CONFIGURATION: ("appended",),
-    why.GATHER: ("appended",),
-    why.DELETE_ENTRIES: ("deleted",),
-    why.INSTALL_AND_DELETE: ("snapshot",),
-    why.LEADER_COMMITS: ("commit",),
-}
-"""The changes that the first sentence of a reason tells."""
+from raftviz.raft.sentences import Phrase, paragraph
 
 _SUMMED_UP_BY = {
     why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION),
@@ -75,20 +47,36 @@ _SUMMED_UP_BY = {
 }
 """A count is not told if a later event of the wave has one of these reasons, which tell the sum."""
 
-_SIDE_REASONS = {*MINOR_REASONS, why.FOLLOW_LEADER, why.HEAR_HEARTBEAT, why.SEND_HEARTBEAT}
-"""These reasons are told only if their event has no other news."""
+_TOLD_WITH = {
+    Kind.TERM: {*NEW_ROLES, Kind.VOTE, Kind.KEPT_VOTE},
+    Kind.KNOWN_COMMIT: {Kind.INSTALL},
+    Kind.COMMIT_INDEX: {Kind.INSTALL},
+}
+"""A change needs no clause of its own if its event has one of these changes, whose clauses tell it."""
 
 
-def wave_statements(wave: Wave) -> list[WaveStatement]:
-    """Return all that the events of a wave have done.
+def wave_text(wave: Wave) -> Phrase:
+    """Tell all that a wave has done. The first sentence is its headline."""
+    voice, clauses = Voice(wave.end.naming), wave_clauses(wave)
+    return voice.tell(finished(paragraph(voice.tell(*clauses[:1]))), *clauses[1:])
 
-    If several servers share an outcome, one of them can have changed its role or term for it. This comes first.
-    """
-    statements = [*_in_order_of_events(wave)]
-    parts = (wave.end.branch[number].part for number in wave.numbers)
-    if any(map(_only_follows, statements)) and len(set(parts)) > 1:
-        statements.sort(key=lambda statement: not _only_follows(statement))
-    return statements
+
+def short_wave_text(wave: Wave) -> Phrase:
+    """Tell what each server of a wave has mainly done, without what goes with it, such as a new term."""
+    clauses = wave_clauses(wave)
+    others = (clause for clause in clauses[1:] if _rank(clause) <= Kind.CONFIRMATION)
+    return Voice(wave.end.naming).tell(*clauses[:1], *others)
+
+
+def wave_clauses(wave: Wave) -> list[Clause]:
+    """Return the clauses about a wave, beginning with the most important one."""
+    clauses = shared(clause for number in wave.numbers for clause in _of_event(number, wave))
+    main = min(clauses, key=_rank, default=None)
+    return sorted(clauses, key=lambda clause: clause is not main)
+
+
+def _rank(clause: Clause) -> int:
+    return min(map(rank, clause.changes), default=Kind.DETAIL)
 
 
 def wave_section(wave: Wave) -> str:
@@ -97,71 +85,47 @@ def wave_section(wave: Wave) -> str:
     if record is None or not record.has(why.FOLLOW_LEADER):
         return ""
     reasons = (because.reason for because in record.because)
-    others = (reason for reason in reasons if reason not in (*_SIDE_REASONS, why.STEP_DOWN))
+    others = (reason for reason in reasons if reason not in (*ROUTINE_REASONS, why.STEP_DOWN))
     return next((why.cited_sections(reason.section)[0] for reason in others), "")
 
 
-def _only_follows(statement: WaveStatement) -> bool:
-    fields, role = statement.changes.keys(), statement.changes.get("role", "follower")
-    return bool(fields) and fields <= {"role", "term"} and role == "follower"
-
-
-def _in_order_of_events(wave: Wave) -> Iterator[WaveStatement]:
-    for number in wave.numbers:
-        moment = moment_after(wave.end, number + 1)
-        record = moment.branch[number]
-        before, after, event = record.before, record.after, record.event
-        milestone = milestone_at(moment.history, moment.branch, number)
-        if isinstance(event, Lost) and wave.numbers[1:] and event.flight.target > 0:
-            yield _loss(event)
-        elif only_saves(record) and record.cause in wave.numbers:
-            continue
-        elif not (isinstance(before, Host) and isinstance(after, Host) and _is_known(record)):
-            yield finished_statement(record.part, milestone_headline(moment, milestone).phrase)
-        elif _is_reset(record, before, after):
-            text = milestone_headline(moment, milestone).phrase
-            yield finished_statement(record.part, text, {"reset": True})
-        elif only_saves(record):
-            yield from _saved(record, before, after)
-        elif not _is_summed_up(number, record, wave):
-            yield from _of_server(moment, wave.end, milestone)
-        if milestone and _is_known(record) and (conclusion := _conclusion(milestone, moment)):
-            yield finished_statement(record.part, conclusion)
-
-
-def _conclusion(milestone: Milestone, moment: Moment) -> Phrase:
-    """Say that the vote is split, or whether deleted entries were committed."""
-    if milestone.kind is MilestoneKind.TIE:
-        return milestone_words(milestone, moment).sentence
-    is_deletion = milestone.kind is MilestoneKind.OVERWRITE
-    return milestone_words(milestone, moment).reason if is_deletion else NOTHING_SAID
+def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
+    moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
+    if (only_saves(record) and record.cause in wave.numbers) or _is_summed_up(number, record, wave):
+        return
+    changes = [*changes_between(moment.branch, number, number + 1)]
+    event, milestone = record.event, milestone_at(moment.history, moment.branch, number)
+    if (
+        isinstance(event, Lost)
+        and wave.numbers[1:]
+        and (request := request_of(event.flight, moment.branch))
+        and request.source in (event.flight.source, event.flight.target)
+    ):
+        wording = words.LOST_REQUEST if request is event.flight else words.LOST_RESPONSE
+        yield Clause((request.target,), wording.past, changes=(changes[0],))
+    elif not _is_known(record) or any(change.kind in INTERRUPTIONS for change in changes):
+        yield finished(paragraph(milestone_headline(moment, milestone).phrase), *changes)
+    elif only_saves(record) and not hides_rules(moment):
+        yield from _saved(changes[0], moment)
+    else:
+        is_tie = milestone and milestone.kind is MilestoneKind.TIE
+        yield from _of_server(changes, moment, wave.end, None if is_tie else milestone)
+        if milestone and is_tie:
+            yield finished(milestone_words(milestone, moment).sentence)
 
 
 def _is_known(record: Record) -> bool:
-    """Return whether an event has reasons and all the state that a wave tells. A recording can lack them."""
-    needed = (
-        "status",
-        "role",
-        "current_term",
-        "voted_for",
-        "log",
-        "entries",
-        "commit_index",
-        "durable",
+    """Return whether the event of a server has reasons and all the state that a wave tells."""
+    needed = "status", "role", "current_term", "voted_for", "log", "entries", "commit_index"
+    return bool(record.because) and all(
+        isinstance(host, Host) and host.unknown.isdisjoint((*needed, "durable"))
+        for host in (record.before, record.after)
     )
-    hosts = (host for host in (record.before, record.after) if isinstance(host, Host))
-    return bool(record.because) and all(host.unknown.isdisjoint(needed) for host in hosts)
-
-
-def _is_reset(record: Record, before: Host, after: Host) -> bool:
-    event = record.event
-    loses_data = isinstance(event, Acted) and isinstance(event.act, Wipe | RestoreBackup)
-    return loses_data or (before.status is CRASHED) != (after.status is CRASHED)
 
 
 def _is_summed_up(number: int, record: Record, wave: Wave) -> bool:
     later = [other for other in wave.numbers if other > number]
-    return all(
+    return bool(record.because) and all(
         because.reason in _SUMMED_UP_BY
         and "exception" not in because.values
         and any(wave.end.branch[other].has(*_SUMMED_UP_BY[because.reason]) for other in later)
@@ -169,96 +133,48 @@ def _is_summed_up(number: int, record: Record, wave: Wave) -> bool:
     )
 
 
-def _loss(event: Lost) -> WaveStatement:
-    flight = event.flight
-    if isinstance(flight.message, REQUESTS):
-        return WaveStatement(flight.target, "The request{s} to {who} {was} lost")
-    return WaveStatement(flight.source, "The response{s} of {who} {was} lost")
-
-
-def _saved(record: Record, before: Host, after: Host) -> Iterator[WaveStatement]:
+def _saved(save: Change, moment: Moment) -> Iterator[Clause]:
     """Yield what a write has saved, if an earlier step has told the change."""
-    old, new = before.disk.durable, after.disk.durable
-    first = max(old.log.last_common_index(new.log), new.log.snapshot_index) + 1
-    entries = new.log.slice(first, new.log.last_index)
-    if entries:
-        what = "{entries}"
-    elif new.log.snapshot_index > old.log.snapshot_index:
-        what = "the snapshot"
-    elif (old.current_term, old.voted_for) == (new.current_term, new.voted_for):
-        what = "{its} log{s}"
-    else:
-        what = "{its} <vote>{s}" if new.voted_for else "the new <term>"
-    named = distinct_entries_words(entries, new.current_term)
-    yield WaveStatement(after.id, "{who} saved " + what, {"entries": named})
-    if record.flights:
-        asks = any(isinstance(flight.message, REQUESTS) for flight in record.flights)
-        yield WaveStatement(after.id, "{who} sent {its} requests" if asks else "{who} responded")
+    yield ChangeText(save, moment).worded(words.WORDINGS[save.kind].past)
+    if flights := save.record.flights:
+        asks = any(isinstance(flight.message, REQUESTS) for flight in flights)
+        yield Clause(save.servers, "{me} sent {its} requests" if asks else "{me} responded")
 
 
-def _of_server(moment: Moment, end: Moment, milestone: Milestone | None) -> list[WaveStatement]:
-    """Return the statements about the last event before a moment, with each cause before its effect."""
-    record = moment.branch[moment.count - 1]
-    changes = ServerChanges(moment.count - 1, end)
+def _of_server(
+    changes: list[Change], moment: Moment, end: Moment, milestone: Milestone | None
+) -> Iterator[Clause]:
+    """Yield the clauses about the last event before a moment. The wave ends at ``end``."""
+    record, kinds = moment.branch[moment.count - 1], {change.kind for change in changes}
+    news = [change for change in changes if _needs_clause(change, kinds, moment)]
     sends = record.has(why.SEND_HEARTBEAT, why.COUNT_COPY, why.NOTHING_NEW, why.BACK_OFF)
-    sent = [*sent_statements(moment)] if sends and not changes.values else []
-    reasons = [because for because in record.because if _says_more(because, changes)]
-    if not (reasons or changes.values or (sent and record.has(why.SEND_HEARTBEAT))):
-        reasons = [record.because[0]]
-    own = [_of_reason(because, moment, changes, milestone) for because in reasons]
-    told = {field for statement in own for field in statement.changes}
-
-    def untold(*statements: WaveStatement) -> list[WaveStatement]:
-        return [found for found in statements if not found.changes or found.changes.keys() - told]
-
-    log = untold(*changes.of_deletion(), *changes.of_new_entries())
-    # Only a server that is alone can commit the entry that it has just appended.
-    is_alone = "commit" in told and changes.values["commit"] == changes.values.get("appended")
-    commits = [statement for statement in own if is_alone and "commit" in statement.changes]
-    return [
-        *untold(*changes.of_role()),
-        *(statement for statement in own if statement not in commits),
-        *untold(*changes.of_vote()),
-        *log,
-        *commits,
-        *untold(*changes.of_commit(), *changes.of_snapshot()),
-        *sent,
-    ]
+    sent = [*sent_clauses(moment)] if sends and kinds <= {*UNSEEN, Kind.DETAIL} else []
+    if not (news or (sent and record.has(why.SEND_HEARTBEAT))):
+        kind = Kind.CONFIRMATION if record.because[0].reason is why.COUNT_COPY else Kind.DECISION
+        news = [Change(kind, moment.count - 1, record, (record.part,), record.because[0])]
+    for change in news:
+        text = ChangeText(change, end)
+        if clause := text.clause:
+            yield clause
+        elif len(news) == 1 and change.kind in UNSEEN:
+            yield finished(paragraph(milestone_headline(moment, milestone).phrase), change)
+        elif change.because:
+            yield finished(
+                headline(replace(record, because=(change.because,)), moment.naming).phrase, change
+            )
+        if clause and change.kind in (Kind.WIN, Kind.DELETION, Kind.REDIRECT):
+            yield finished(text.remark)
+        if saving := text.saving:
+            yield saving
+    yield from sent
 
 
-def _says_more(because: Explanation, changes: ServerChanges) -> bool:
-    """Return whether a reason tells something that the changes of its server do not."""
-    if fields := _OF_CHANGES.get(because.reason):
-        return because.template == because.reason.exception or not changes.telling(*fields)
-    return because.reason not in _SIDE_REASONS
-
-
-def _of_reason(
-    because: Explanation, moment: Moment, changes: ServerChanges, milestone: Milestone | None
-) -> WaveStatement:
-    record = moment.branch[moment.count - 1]
-    if shared := shared_statement(because, moment):
-        return shared
-    if because.reason is why.LEADER_COMMITS and (commit := _commit(moment)):
-        text = commit
-    elif because.template == why.WIN_ELECTION.sentence:
-        text = because.say("{me} won[ <term> {term}] with the <votes> of {granted}, a majority.")
-    elif changes.values or sum(_says_more(other, changes) for other in record.because) > 1:
-        text = headline(replace(record, because=(because,)), moment.naming).phrase
-    else:
-        is_tie = milestone and milestone.kind is MilestoneKind.TIE
-        text = milestone_headline(moment, None if is_tie else milestone).phrase
-    told = changes.telling(*_TOLD_BY_SENTENCE.get(because.reason, ()))
-    return finished_statement(record.part, text, told)
-
-
-def _commit(moment: Moment) -> Phrase:
-    """Say what a leader has counted and committed. Return nothing if the reason itself says more."""
-    number, branch = moment.count - 1, moment.branch
-    record = branch[number]
-    changes = changes_between(branch, number, number + 1)
-    entries = next((change.entries for change in changes if change.kind is ChangeKind.COMMIT), ())
-    if not entries or is_unusual(record, moment):
-        return NOTHING_SAID
-    commit = Milestone(number, MilestoneKind.COMMIT, Weight.RESULT, entries=entries)
-    return milestone_words(commit, moment).counted_commit
+def _needs_clause(change: Change, kinds: set[Kind], moment: Moment) -> bool:
+    if change.kind in (*SAVES, Kind.DETAIL) or (
+        change.kind is Kind.TERM and not moment.secrecy.shows_terms
+    ):
+        return False
+    is_routine = (
+        change.kind in UNSEEN and change.because and change.because.reason in ROUTINE_REASONS
+    )
+    return not is_routine and kinds.isdisjoint(_TOLD_WITH.get(change.kind, ()))

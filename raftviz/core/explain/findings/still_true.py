@@ -1,6 +1,6 @@
 """Decide whether a sentence about an earlier event still describes the displayed state."""
 
-from raftviz.core.explain.findings.effects import COPIES
+from raftviz.core.explain.findings.copies import COPIES
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.history import NETWORK, Moment

@@ -15,7 +15,7 @@ from raftviz.core.properties import properties
 from raftviz.core.properties.losses import first_with_ticket, lost_bookings
 from raftviz.core.properties.properties import Property, Violation
 from raftviz.core.sim.history import Moment
-from raftviz.raft.log import Command, Entry
+from raftviz.raft.log import Command
 from raftviz.raft.state_machine import passenger_of
 
 _PRONOUNS = {
@@ -73,15 +73,6 @@ def concluding_harm(moment: Moment, violations: Sequence[Violation]) -> VisibleH
 def ticket_words(passenger: str) -> str:
     """Return “his ticket”, “her ticket” or “the ticket”."""
     return f"{_PRONOUNS.get(passenger, 'the')} ticket"
-
-
-def entry_name(entry: Entry) -> str:
-    """Return an entry in a few words. A booking has the name of its passenger."""
-    if entry.configuration is not None:
-        return "the joint entry" if entry.configuration.outgoing else "the list of members"
-    if entry.command is None:
-        return "the no-op"
-    return passenger_of(entry.text) or f"“{entry.text}”"
 
 
 def _harms(

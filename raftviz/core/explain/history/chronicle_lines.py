@@ -10,10 +10,8 @@ from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.events.outcomes import event_headline, headline
-from raftviz.core.explain.events.wave_text import wave_statements
+from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.wordings.action_text import act_sentence
-from raftviz.core.explain.wordings.effect_text import is_unusual
-from raftviz.core.explain.wordings.statements import joined_statements
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import (
@@ -21,12 +19,11 @@ from raftviz.core.session.milestones import (
     MilestoneKind,
     Weight,
 )
-from raftviz.core.session.waves import Wave, only_saves, wave_at, wave_reach
+from raftviz.core.session.waves import Wave, wave_at, wave_reach
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
-from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 
 _MOST_IN_WAVE = 30
@@ -178,21 +175,6 @@ def _joined_line(
     )
 
 
-def short_wave_text(wave: Wave) -> Phrase:
-    """Tell what each server of a wave has mainly done, without what goes with it, such as a new term."""
-    deciding = tuple(number for number in wave.numbers if not only_saves(wave.end.branch[number]))
-    statements = wave_statements(Wave(deciding or wave.numbers, wave.end))
-    changed = {
-        found.who for found in statements if found.changes.keys() - {"term", "role", "commit"}
-    }
-    main = [
-        found
-        for found in statements
-        if found.changes.keys() - {"term", "commit"} or not (found.changes or found.who in changed)
-    ]
-    return joined_statements(main or statements, wave.end.naming)
-
-
 def hides_step_down(milestone: Milestone, record: Record) -> bool:
     """Return whether a leader has stepped down in an event whose milestone tells something else."""
     tells_other = milestone.kind in (MilestoneKind.OVERWRITE, MilestoneKind.VIOLATION)
@@ -218,14 +200,13 @@ def milestone_line(
         )
         return " ".join(sentences)
     words = milestone_words(milestone, moment)
-    names_majority = (
-        tells_waves
-        and milestone.kind is MilestoneKind.COMMIT
-        and record.has(LEADER_COMMITS)
-        and not moment.history.network_at(moment.branch, milestone.number).is_whiteboard
-        and not is_unusual(record, moment)
+    is_wave = (
+        tells_waves and not moment.history.network_at(moment.branch, milestone.number).is_whiteboard
     )
-    if line := words.counted_commit if names_majority else words.sentence:
+    has_reason = milestone.kind is MilestoneKind.LOG_BEHIND or (
+        is_wave and milestone.kind is MilestoneKind.COMMIT
+    )
+    if line := words.with_reason if has_reason else words.sentence:
         return line
     if milestone.kind is not MilestoneKind.ACTION:
         return event_headline(moment_after(moment, milestone.number + 1)).phrase

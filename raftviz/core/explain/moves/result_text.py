@@ -4,17 +4,28 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.findings.effects import Effect, effects_since, holders, is_retry, merged
+from raftviz.core.changes.change import NEW_ROLES, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import changes_between, merged
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.findings.copies import (
+    holders,
+    is_retry,
+)
 from raftviz.core.explain.findings.election import Prospect, shown_election
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
+from raftviz.core.explain.wordings.change_text import ChangeText
+from raftviz.core.explain.wordings.clauses import (
+    Voice,
+    shared,
+)
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
-from raftviz.core.explain.wordings.effect_text import EffectText, is_unusual
+from raftviz.core.explain.wordings.count_text import is_unusual
 from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
 from raftviz.core.explain.wordings.retry_text import retry_sentence
-from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import Client
@@ -30,7 +41,7 @@ from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW, LEAVE_CLUSTER
 from raftviz.raft.sentences import Text, paragraph, say
-from raftviz.raft.server import Follower, Leader
+from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 
 YOU_PLAY = "You play the network and the <timers>: nothing happens until you move."
@@ -45,8 +56,8 @@ class MoveResult:
     sentence: Text = ""
     section: str = ""
     argument: Argument | None = None
-    effect: Effect | None = None
-    """The effect that the sentence tells, if it tells one."""
+    change: Change | None = None
+    """The change that the sentence tells, if it tells one."""
     before: Text = ""
     """What has happened earlier in the move, and is told first."""
 
@@ -59,8 +70,12 @@ def move_result(move: PlayedMove) -> MoveResult:
 def with_step_down(result: MoveResult, step_down: MoveResult, moment: Moment) -> MoveResult:
     """Tell both in their order. Within an event, a leader steps down first, unless it commits its own removal."""
     number, record = step_down.number, moment.branch[step_down.number]
-    # An effect on several servers has the number of its first event.
-    followers = result.effect.servers if result.effect and not result.effect.by_leader else ()
+    # A change on several servers has the number of its first event.
+    followers = (
+        result.change.servers
+        if result.change and result.change.kind in (Kind.COPY, Kind.DELETION)
+        else ()
+    )
     is_same_event = number == result.number or record.part in followers
     if number < result.number or (is_same_event and not record.has(LEAVE_CLUSTER)):
         return attrs.evolve(result, before=step_down.sentence)
@@ -73,7 +88,7 @@ class _MoveTeller:
         self._move, self._moment = move, move.end
         self._hosts, self._naming = move.end.state.hosts, move.end.naming
         self._name = self._naming.mention
-        self._effects = merged(effects_since(move.first, move.end))
+        self._changes = merged(changes_between(move.end.branch, move.first, move.end.count))
         self._received = [
             (number, record, record.event.flight.source)
             for number, record in move.records
@@ -97,31 +112,31 @@ class _MoveTeller:
         if ended := moment.branch[move.first].find(LEARNER_TOO_SLOW):
             yield MoveResult(move.first, ended.phrase, ended.reason.section)
         if hides_rules(moment):
-            yield from map(self._told, self._of_leaders(MilestoneKind.WIN, MilestoneKind.COMMIT))
+            yield from map(self._told, self._of_kind(Kind.WIN, Kind.COMMIT))
         if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
-            step_downs = [*map(self._told, self._of_leaders(MilestoneKind.STEP_DOWN))]
+            step_downs = [*map(self._told, self._of_kind(Kind.STEP_DOWN))]
             for result in self._main_results():
                 yield with_step_down(result, step_downs[0], moment) if step_downs else result
             yield from step_downs
             yield from self._quiet_results()
         yield from self._heartbeat()
-        yield from map(self._told, self._of_leaders(MilestoneKind.WIN))
+        yield from map(self._told, self._of_kind(Kind.WIN))
         yield from (MoveResult(number) for number in reversed(self._changed_logs()))
         yield MoveResult(self._received[0][0] if self._received else move.first)
 
     def _main_results(self) -> Iterator[MoveResult]:
         move, moment, waiting = self._move, self._moment, [*self._old_term()]
-        if losses := [loss for loss in self._of_kind(MilestoneKind.OVERWRITE) if loss.source]:
+        if losses := [loss for loss in self._of_kind(Kind.DELETION) if loss.source]:
             loss = max(losses, key=lambda loss: len(holders(loss.entries[0], moment, move.first)))
             has_remark = waiting and not moment.staging.is_slide  # A class could not read both.
-            commits = self._of_leaders(MilestoneKind.COMMIT)
-            committed = paragraph(*(EffectText(commit, moment).sentence for commit in commits))
+            commits = self._of_kind(Kind.COMMIT)
+            committed = paragraph(*(ChangeText(commit, moment).sentence for commit in commits))
             yield self._told(loss, waiting[0].sentence if has_remark else committed)
-        for win in self._of_leaders(MilestoneKind.WIN):
+        for win in self._of_kind(Kind.WIN):
             argument = shown_majorities(moment)
             remark = (argument and argument.phrase) or next(self._rivals(win), "")
             yield attrs.evolve(self._told(win, remark), argument=argument)
-        for commit in reversed(self._of_leaders(MilestoneKind.COMMIT)):
+        for commit in reversed(self._of_kind(Kind.COMMIT)):
             yield from self._missing_results(commit)
             yield from self._skipped_repeat(commit)
             yield self._told(commit)
@@ -132,19 +147,16 @@ class _MoveTeller:
         for number, record, _ in self._received:
             if record.has(why.INSTALL):
                 yield MoveResult(number)
-        for effect in reversed(self._of_kind(MilestoneKind.APPEND, MilestoneKind.COPY)):
-            yield self._told(effect, self._standing(effect))
+        for change in reversed(self._of_kind(Kind.APPEND, Kind.COPY)):
+            yield self._told(change, self._standing(change))
 
-    def _of_kind(self, *kinds: MilestoneKind) -> list[Effect]:
-        return [effect for effect in self._effects if effect.kind in kinds]
+    def _of_kind(self, *kinds: Kind) -> list[Change]:
+        return [change for change in self._changes if change.kind in kinds]
 
-    def _of_leaders(self, *kinds: MilestoneKind) -> list[Effect]:
-        return [effect for effect in self._of_kind(*kinds) if effect.by_leader]
-
-    def _told(self, effect: Effect, remark: Text = "") -> MoveResult:
-        """Tell an effect with its reason, and with a ``remark`` about the position after the move."""
-        text = EffectText(effect, self._moment)
-        return MoveResult(effect.number, paragraph(text.whole, remark), text.section, effect=effect)
+    def _told(self, change: Change, remark: Text = "") -> MoveResult:
+        """Tell a change with its reason, and with a ``remark`` about the position after the move."""
+        text = ChangeText(change, self._moment)
+        return MoveResult(change.number, paragraph(text.whole, remark), text.section, change=change)
 
     def _waiting_messages(self) -> Text:
         count = len(self._moment.state.flights)
@@ -157,7 +169,7 @@ class _MoveTeller:
 
     # Elections
 
-    def _rivals(self, win: Effect) -> Iterator[Text]:
+    def _rivals(self, win: Change) -> Iterator[Text]:
         """Name the other leaders, if the winner still leads."""
         leaders = {
             host.id: host.server.current_term
@@ -194,13 +206,13 @@ class _MoveTeller:
 
     # Logs
 
-    def _standing(self, effect: Effect) -> Text:
+    def _standing(self, change: Change) -> Text:
         """Say whether new entries are committed after the move, and why not."""
-        last, it = effect.entries[-1], "That entry" if effect.entries[1:] else "It"
+        last, it = change.entries[-1], "That entry" if change.entries[1:] else "It"
         if self._moment.committed.event_of(last.index, last.term) is not None:
             return say("{it} was already <committed>.", it=it)
-        if effect.by_leader:
-            new = f"entry {last.index}" if is_retry(effect, self._moment.branch) else "it"
+        if change.kind is Kind.APPEND:
+            new = f"entry {last.index}" if is_retry(change) else "it"
             return say("No other server has {new} yet.", new=new)
         reason = why_uncommitted(self._moment, last.index, last.term)
         return paragraph(say("{it} is not <committed> yet.", it=it), reason)
@@ -240,16 +252,14 @@ class _MoveTeller:
 
     def _changed_logs(self) -> list[int]:
         """Return the numbers of the events in which a message changed a log."""
+        kinds = Kind.APPEND, Kind.COPY, Kind.DELETION, Kind.INSTALL, Kind.SNAPSHOT
         return [
-            number
-            for number, record, _ in self._received
-            if isinstance(record.before, Host) and isinstance(record.after, Host)
-            if record.before.server.log != record.after.server.log
+            number for number, record, _ in self._received if not kinds_of(record).isdisjoint(kinds)
         ]
 
     # Clients
 
-    def _missing_results(self, commit: Effect) -> Iterator[MoveResult]:
+    def _missing_results(self, commit: Change) -> Iterator[MoveResult]:
         """Say which clients learn nothing of a commit, because the move has lost or held their results."""
         reach, records = self._move.act.reach, self._move.records
         if reach is None or reach.mishap not in OF_RESULT:
@@ -262,10 +272,10 @@ class _MoveTeller:
             template += "was lost." if reach.mishap is Mishap.LOSE_RESULT else "is held."
             template += " A <client> without a result can only wait, or ask again."
             remark = say(template, clients=self._naming.mentions(clients))
-            sentence = paragraph(EffectText(commit, self._moment).sentence, remark)
+            sentence = paragraph(ChangeText(commit, self._moment).sentence, remark)
             yield MoveResult(losses[-1] if losses else commit.number, sentence, "§8")
 
-    def _skipped_repeat(self, commit: Effect) -> Iterator[MoveResult]:
+    def _skipped_repeat(self, commit: Change) -> Iterator[MoveResult]:
         """Say that a leader has committed a repeated request, but has not executed it again."""
         leader, last = self._hosts[self._moment.branch[commit.number].part], commit.entries[-1]
         if last.command and last.index in skipped_indexes(self._moment, leader):
@@ -319,45 +329,32 @@ class _MoveTeller:
         for number, record in self._move.records:
             if isinstance(record.after, Client) and record.after.operation is None:
                 yield MoveResult(number)
-        yield from map(self._told, reversed(self._of_kind(MilestoneKind.COMMIT)))
+        yield from map(self._told, reversed(self._of_kind(Kind.KNOWN_COMMIT)))
 
     def _heartbeat(self) -> Iterator[MoveResult]:
-        """Tell a request that changed no log. This reveals neither a conclusion nor a hidden bug."""
+        """Tell a request that changed no log: what it changed instead, or why it changed nothing."""
+        moment, secrecy = self._moment, self._moment.secrecy
         heard = [
-            (number, record.part, sender)
-            for number, record, sender in self._received
-            if record.has(why.HEAR_HEARTBEAT, why.FOLLOW_LEADER)
+            Change(Kind.DECISION, number, record, (record.part,), because)
+            for number, record, _ in self._received
+            if (because := record.find(why.HEAR_HEARTBEAT, why.FOLLOW_LEADER))
         ]
-        if heard and not (self._changed_logs() or self._of_kind(MilestoneKind.APPEND)):
-            numbers, servers, senders = zip(*heard, strict=True)
-            changes = [
-                (record.before.server, self._hosts[record.part].server)
-                for _, record, _ in self._received
-                if isinstance(record.before, Host) and record.part in servers
-            ]
-            informed = {new.id for old, new in changes if old.current_term < new.current_term}
-            erased = {new.id for old, new in changes if old.voted_for and not new.voted_for}
-            beaten = {
-                new.id
-                for old, new in changes
-                if isinstance(new.role, Follower) and not isinstance(old.role, Follower)
-            }
-            secrecy, effect = self._moment.secrecy, ", and changed no log."
-            if erased - informed:
-                effect = "."  # A request that erases a vote must not sound harmless.
-            elif informed and not (secrecy.precedes_terms or secrecy.hides_conclusions):
-                effect = ". {informed} learned of <term> {term}."
-            elif beaten and (secrecy.hides_conclusions or not secrecy.shows("roles")):
-                effect = "."
-            elif beaten:
-                role = "<followers>" if len(beaten) > 1 else "a <follower>"
-                effect = ". {beaten} became " + role + " again."
-            sentence = say(
-                "The request of the <leader> {leader} reached {servers}" + effect,
-                informed=self._naming.mentions(informed),
-                beaten=self._naming.mentions(beaten),
-                term=self._hosts[max(informed or servers)].server.current_term,
-                leader=self._name(senders[0]),
-                servers=self._naming.mentions({*servers}),
-            )
-            yield MoveResult(numbers[0], sentence, "§5.2")
+        if not heard or self._changed_logs() or self._of_kind(Kind.APPEND):
+            return
+        changes = self._of_kind(Kind.TERM, Kind.LOST_VOTE, *NEW_ROLES) or heard
+        if secrecy.hides_conclusions or secrecy.precedes_terms or not secrecy.shows("roles"):
+            changes = []
+        texts = (ChangeText(change, moment) for change in changes)
+        sentence = say(
+            "The request of the <leader> {leader} reached {servers}.",
+            leader=self._name(heard[0].source),
+            servers=self._naming.mentions({change.record.part for change in heard}),
+        )
+        told = Voice(self._naming).tell(*shared(text.worded(text.wording.past) for text in texts))
+        yield MoveResult(
+            heard[0].number,
+            paragraph(
+                sentence, told if secrecy.shows("heartbeats") else told.without("heartbeats")
+            ),
+            "§5.2",
+        )

@@ -2,10 +2,12 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.findings.effects import Effect, effects_since
+from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import changes_between
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
+from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
-from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.moment_counts import hides_rules
@@ -14,8 +16,8 @@ from raftviz.raft.sentences import Text, needing, paragraph, say
 from raftviz.raft.server import Leader
 
 
-def afterword(move: PlayedMove, told: Effect | None) -> Text:
-    """Say what leaders have begun or wait for after a move, apart from the effect that is already ``told``."""
+def afterword(move: PlayedMove, told: Change | None) -> Text:
+    """Say what leaders have begun or wait for after a move, apart from the change that is already ``told``."""
     moment = move.end
     if moment.secrecy.hides_conclusions or has_secret_bug(moment) or hides_rules(moment):
         return ""
@@ -23,20 +25,12 @@ def afterword(move: PlayedMove, told: Effect | None) -> Text:
     return paragraph(*_own_configurations(move, told), *waits)
 
 
-def _own_configurations(move: PlayedMove, told: Effect | None) -> Iterator[Text]:
+def _own_configurations(move: PlayedMove, told: Change | None) -> Iterator[Text]:
     """Tell the configurations that a leader has appended by itself, when a message arrived."""
-    for effect in effects_since(move.first, move.end):
-        if effect.kind is MilestoneKind.APPEND and effect.source and effect != told:
-            yield from (
-                say(
-                    "{me} appended the {kind} configuration as {index:entry}.",
-                    me=move.end.naming.mentions(effect.servers),
-                    kind="joint" if entry.configuration.outgoing else "new",
-                    index=entry.index,
-                )
-                for entry in effect.entries
-                if entry.configuration
-            )
+    for change in changes_between(move.end.branch, move.first, move.end.count):
+        has_members = change.kind is Kind.APPEND and change.entries[-1].configuration
+        if has_members and change.source and change != told:
+            yield ChangeText(change, move.end).sentence
 
 
 def _unknown_commits(move: PlayedMove) -> Iterator[Text]:

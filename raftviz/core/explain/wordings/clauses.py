@@ -1,51 +1,154 @@
-"""Join the clauses about one event into a title."""
+"""Clauses about one or several servers, and how they are joined."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import pairwise, starmap
 
+import attrs
 from msgspec.structs import replace
 
-from raftviz.raft.addresses import standard_name
-from raftviz.raft.sentences import NAME, Phrase, Text, as_phrase
+from raftviz.core.changes.change import Change
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.sentences import (
+    NAME,
+    NAMES,
+    Phrase,
+    Text,
+    about_servers,
+    as_phrase,
+    capitalized,
+    enumerated,
+    filled,
+    paragraph,
+)
+
+_FORMS = {"it": "it|they|you", "its": "its|their|your", "s": "|s|"}
+
+
+@attrs.frozen
+class Clause:
+    """A template about the servers ``who``, with its values and the ``changes`` that it tells.
+
+    ``{me}`` names the servers. ``{it}``, ``{its}`` and the ``{s}`` of a noun agree with them. So does a verb
+    such as ``{votes|vote}``, whose second form is for several servers and for “you”.
+    """
+
+    who: tuple[Address, ...]
+    template: str
+    values: Mapping[str, object] = attrs.Factory(dict)
+    changes: tuple[Change, ...] = ()
+
+
+def finished(text: Text, *changes: Change) -> Clause:
+    """Return a clause for a text that needs no more values."""
+    return Clause((), "{text}", {"text": as_phrase(text)}, changes)
+
+
+def shared(clauses: Iterable[Clause]) -> list[Clause]:
+    """Merge the clauses that say the same about different servers."""
+    groups: dict[tuple[str, ...], Clause] = {}
+    for clause in clauses:
+        key = clause.template, *map(str, clause.values.values())
+        if (known := groups.setdefault(key, clause)) is not clause:
+            who = tuple({*known.who, *clause.who})
+            groups[key] = Clause(who, known.template, known.values, known.changes + clause.changes)
+    return [*groups.values()]
+
+
+@attrs.frozen
+class Voice:
+    """Calls the server ``you`` “you”, and all others by their names. With 0, the reader only watches."""
+
+    naming: Naming
+    you: int = 0
+
+    def names(self, *servers: Address) -> Phrase:
+        """Return a name, or a list such as “you, S1 and S3”."""
+        if not self.you or self.you not in servers:
+            return self.naming.mentions(servers)
+        others = map(self.naming.mention, sorted({*servers} - {self.you}))
+        return enumerated((about_servers("you", [self.you]), *others)).of_kind(NAMES)
+
+    def phrase(self, clause: Clause) -> Phrase:
+        """Return the words of a clause."""
+        if not clause.who and isinstance(text := clause.values.get("text"), Phrase):
+            return text
+        form = -1 if self.you and self.you in clause.who else int(len(clause.who) > 1)
+
+        def value_of(field: str) -> object:
+            if field == "me":
+                return self.names(*clause.who)
+            forms = _FORMS.get(field, field).split("|")
+            return forms[form] if forms[1:] else clause.values[field]
+
+        return filled(clause.template, value_of, clause.template)
+
+    def tell(self, *clauses: Clause) -> Phrase:
+        """Return sentences. Only neighbors with one subject share a sentence, so no effect precedes its cause."""
+        runs: list[list[Phrase]] = []
+        for phrase in filter(None, map(self.phrase, clauses)):
+            # After a reason, another predicate would read as a part of this reason.
+            if (
+                runs
+                and _share_subject(runs[-1][-1], phrase)
+                and "subclause" not in runs[-1][-1].ideas
+            ):
+                runs[-1].append(phrase)
+            else:
+                runs.append([phrase])
+        sentences = paragraph(*(as_sentence(join_clauses(run)) for run in runs)).items
+        if len(sentences) == 1:
+            return sentences[0]
+        return paragraph(*sentences[:1], *starmap(_with_pronoun, pairwise(sentences)))
+
+
+def as_sentence(phrase: Phrase) -> Phrase:
+    """Give a clause a capital letter and a full stop."""
+    if not phrase or phrase.end or phrase.joint:
+        return phrase
+    return replace(as_phrase(capitalized(phrase)), end=".")
 
 
 class JoinedClauses(Phrase, frozen=True):
-    """A title that says the same as these complete ``clauses``."""
+    """Words that say the same as these complete ``clauses``."""
 
     clauses: tuple[Phrase, ...] = ()
 
 
 def join_clauses(texts: Sequence[Text]) -> Phrase:
-    """Join clauses: “S3 moved to term 2” and “S3 voted” become “S3 moved to term 2 and voted”.
-
-    If the clauses do not all start with the same server or client, separate them by semicolons.
-    """
+    """Join “S3 moved to term 2” and “S3 voted” to “S3 moved to term 2, and voted”, or else with semicolons."""
     first, *others = clauses = tuple(map(as_phrase, texts))
     if not others:
         return first
+    has_one_subject = all(_share_subject(first, other) for other in others)
     parts: list[Text] = [first]
-    has_one_subject = all(other.subject == first.subject != 0 for other in others)
-    if has_one_subject and (
-        first.subject < 0 or str(_name_in(first)) == standard_name(first.subject)
-    ):
-        *middle, last = (_predicate(other) for other in others)
-        for predicate in middle:
-            parts += ",", predicate
-        # Without a comma, this text could be misread: “S5 learned that entry 3 is committed and
-        # created a snapshot”.
-        parts += ", and" if middle or "subclause" in first.ideas else " and", last
-    else:
-        for other in others:
+    for other in others:
+        if has_one_subject and (name := subject_name(other)):
+            # A predicate can contain a list of its own, so a comma precedes the last one, too.
+            parts += ", and" if other is others[-1] else ",", other.replaced(name, "")
+        else:
             parts += "; ", other
     return JoinedClauses(tuple(parts), first.kind, clauses=clauses)
 
 
-def _name_in(clause: Phrase) -> Phrase:
-    return next(part for part in clause.walk() if part.kind == NAME)
+def subject_name(text: Text) -> Phrase | None:
+    """Return the name or the list of names with which a text begins, or None."""
+    if isinstance(text, str) or not text.parts:
+        return None
+    return text if text.kind in (NAME, NAMES) else subject_name(text.parts[0])
 
 
-def _predicate(clause: Phrase) -> Phrase:
-    """Return a clause without the name at its beginning."""
-    first, *rest = clause.parts
-    assert isinstance(first, Phrase)
-    parts = rest if first.kind == NAME else [_predicate(first), *rest]
-    return replace(clause, parts=tuple(parts))
+def _share_subject(first: Phrase, second: Phrase) -> bool:
+    name, is_finished = subject_name(first), first.end or first.joint or second.end or second.joint
+    return name is not None and not is_finished and str(name) == str(subject_name(second))
+
+
+def _with_pronoun(previous: Phrase, sentence: Phrase) -> Phrase:
+    """Begin a sentence with “It” or “They”, if this can only mean the subject of the previous sentence."""
+    first, name = subject_name(previous), subject_name(sentence)
+    if not (first and name and name.subject > 0 and first.servers == name.servers):
+        return sentence
+    if "subclause" in previous.ideas and previous.servers != name.servers:
+        return sentence
+    return sentence.replaced(
+        name, about_servers("They" if len(name.servers) > 1 else "It", name.servers)
+    )

@@ -4,11 +4,14 @@ from collections.abc import Sequence
 
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry
-from raftviz.raft.sentences import Mention, Phrase, about_entries, enumerated
+from raftviz.raft.sentences import Mention, Phrase, about_entries, enumerated, say
 from raftviz.raft.state_machine import command_words, passenger_of
+from raftviz.system.text_rules import for_display
 
 MOST_NAMED = 2
 """The most entries whose contents a sentence names."""
+
+_MOST_WITH_BOOKINGS = 4
 
 
 def entries_words(entries: Sequence[Entry]) -> Phrase:
@@ -17,33 +20,41 @@ def entries_words(entries: Sequence[Entry]) -> Phrase:
         return about_entries(f"{len(entries):,} entries", entries[0].index, entries[-1].index)
     names = [*map(_entry_words, entries)]
     return enumerated(
-        Phrase(
-            (f"{name} (#{entry.index})" if names.count(name) > 1 else name,),
-            mention=Mention("entry", (entry.index,), entry.term),
-        )
+        _naming(f"{name} (#{entry.index})" if names.count(name) > 1 else name, entry)
         for entry, name in zip(entries, names, strict=True)
     )
 
 
-def distinct_entries_words(entries: Sequence[Entry], term: int) -> Phrase:
+def distinct_entries_words(entries: Sequence[Entry], term: int = 0) -> Phrase:
     """Like ``entries_words``, but give the indexes of many entries, and of no-ops from before this term."""
-    if len(entries) > MOST_NAMED:
+    few = entries if len(entries) <= _MOST_WITH_BOOKINGS else ()
+    bookings = {name: entry for entry in few if (name := passenger_of(entry.text))}
+    if len(bookings) == len(entries) > 1:
+        names = (_naming(for_display(name), entry) for name, entry in bookings.items())
+        return say("the bookings of {passengers}", passengers=enumerated(names))
+    commands = [entry.text for entry in few if entry.command]
+    is_ambiguous = len({*commands}) < len(commands)
+    if len(entries) > MOST_NAMED and (is_ambiguous or not bookings):
         first, last = entries[0].index, entries[-1].index
-        return about_entries(f"entries {first}–{last}", first, last)
-    if all(entry.command for entry in entries):
-        return entries_words(entries)
-    return enumerated(
-        Phrase(
-            (_distinct_words(entry, term),), mention=Mention("entry", (entry.index,), entry.term)
+        has_gaps = last - first >= len(entries)
+        return (
+            entries_words(entries)
+            if has_gaps
+            else about_entries(f"entries {first}–{last}", first, last)
         )
-        for entry in entries
-    )
+    if is_ambiguous:
+        return entries_words(entries)
+    return enumerated(_naming(_distinct_words(entry, term), entry) for entry in entries)
+
+
+def _naming(words: str, entry: Entry) -> Phrase:
+    return Phrase((words,), mention=Mention("entry", (entry.index,), entry.term))
 
 
 def _distinct_words(entry: Entry, term: int) -> str:
     if entry.configuration:
         return f"the change of members (#{entry.index})"
-    is_old_no_op = entry.command is None and entry.term != term
+    is_old_no_op = entry.command is None and entry.term < term
     return f"the no-op #{entry.index}" if is_old_no_op else _entry_words(entry)
 
 

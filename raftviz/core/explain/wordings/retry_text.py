@@ -1,7 +1,7 @@
 """The sentences with which a slide shows that a server or a client sends a request again."""
 
-from raftviz.core.explain.wordings.exchanges import retry_statement
-from raftviz.core.explain.wordings.statements import joined_statements
+from raftviz.core.explain.wordings.clauses import Voice, shared
+from raftviz.core.explain.wordings.sent_requests import retry_clause
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.session.retries import sent_retries
 from raftviz.core.sim.clients.client import FOLLOW_HINT, RETRY, Client
@@ -15,7 +15,7 @@ def retry_sentence(moment: Moment, number: int) -> Text:
     if not retries:
         return ""
     alike = (flight for flight in retries if flight.message == retries[0].message)
-    return joined_statements((retry_statement(flight, moment) for flight in alike), moment.naming)
+    return Voice(moment.naming).tell(*shared(retry_clause(flight, moment) for flight in alike))
 
 
 def client_retry_sentence(move: PlayedMove) -> Text:

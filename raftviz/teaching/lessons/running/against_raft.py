@@ -85,9 +85,9 @@ class RepeatedMove:
         action, before, after = self._action, self.before.raft, self.after.raft
         title = self._title if action and isinstance(action.act, Wake) else ""
         if action is None or after.network.is_whiteboard or after.time_us == before.time_us:
-            return move_text(before, after, is_decisive=False, opening=title)
+            return str(move_text(before, after, is_decisive=False, opening=title))
         acted = attrs.evolve(before, count=before.count + 1)
-        text = move_text(before, acted, is_decisive=False, opening=title)
+        text = str(move_text(before, acted, is_decisive=False, opening=title))
         return f"{text} {move_text(acted, after, is_decisive=False)}"
 
 

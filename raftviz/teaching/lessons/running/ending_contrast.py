@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import combinations
 
-from raftviz.core.explain.moves.story_text import entry_names
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.properties.losses import lacks
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name
@@ -94,8 +94,8 @@ def _committed_only_by(ahead: Server, behind: Server) -> _Contrast | None:
     if not (entries := tuple(it for it in waiting if it.command and it.command in committed)):
         return None
     return (
-        f"{name(ahead.id)} has committed {entry_names(entries)}.",
-        f"{name(behind.id)} has not committed {entry_names(entries)}.",
+        f"{name(ahead.id)} has committed {distinct_entries_words(entries)}.",
+        f"{name(behind.id)} has not committed {distinct_entries_words(entries)}.",
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.moves.story_text import entry_names
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
@@ -142,25 +142,27 @@ class _ServerComparison:
             followed = f"{self.name} followed {name(leader.id)}, the leader of an old term."
             yield self._in_raft("refuses", followed)
         elif kept := tuple(entry for entry in missing if entry in old):
-            yield self._in_raft(f"keeps {entry_names(kept)}")
+            yield self._in_raft(f"keeps {distinct_entries_words(kept)}")
         elif stayed := tuple(entry for entry in extra if entry in old):
-            kept_it = f"{self.name} kept {entry_names(stayed)}, although the log of its leader {name(leader.id)} conflicts with this."
-            yield self._in_raft(f"deletes {entry_names(stayed)}", kept_it)
+            kept_it = f"{self.name} kept {distinct_entries_words(stayed)}, although the log of its leader {name(leader.id)} conflicts with this."
+            yield self._in_raft(f"deletes {distinct_entries_words(stayed)}", kept_it)
         elif missing and extra and missing[0].text == extra[0].text:
-            yield self._in_raft(f"stores {entry_names(missing[:1])} with term {missing[0].term}")
+            yield self._in_raft(
+                f"stores {distinct_entries_words(missing[:1])} with term {missing[0].term}"
+            )
         elif missing and missing[0].configuration and missing[0].configuration.outgoing:
             yield self._in_raft("begins a joint consensus")
         elif missing:
-            yield self._in_raft(f"stores {entry_names(missing)}")
+            yield self._in_raft(f"stores {distinct_entries_words(missing)}")
         elif extra and not self._follows_false_winner:
-            yield self._in_raft(f"does not store {entry_names(extra)}")
+            yield self._in_raft(f"does not store {distinct_entries_words(extra)}")
 
     def commit(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
         if late := raft.log.slice_with_compacted(own.commit_index + 1, raft.commit_index):
-            yield self._in_raft(f"commits {entry_names(late)}")
+            yield self._in_raft(f"commits {distinct_entries_words(late)}")
         if early := own.log.slice_with_compacted(raft.commit_index + 1, own.commit_index):
-            predicate = f"does not commit {entry_names(early)}"
+            predicate = f"does not commit {distinct_entries_words(early)}"
             yield self._in_raft(predicate, self._wrong_commit(early[-1]))
 
     def _wrong_commit(self, entry: Entry) -> str:
@@ -178,7 +180,7 @@ class _ServerComparison:
             fault = "this entry is from an earlier term"
         else:
             return ""
-        return f"{self.name} committed {entry_names((entry,))}, although {fault}."
+        return f"{self.name} committed {distinct_entries_words((entry,))}, although {fault}."
 
     def state_machine(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft

@@ -235,7 +235,9 @@ def _told(changed: _Replay, raft: _Replay) -> tuple[HarmStory, str]:
         if difference is None:
             difference = raft_difference(before.state, after.state, in_raft)
             remark = f"With Raft's rule, {difference.in_raft}." if difference else ""
-        text = move_text(before, after, is_decisive=bool(remark) or after is changed.moments[-1])
+        text = str(
+            move_text(before, after, is_decisive=bool(remark) or after is changed.moments[-1])
+        )
         moves.append(StoryMove(statement, text, _term_of_mover(before, after), after.count, remark))
     setup = script.setup(changed.changes)
     lines = [f"{move.statement}  # {move.text} {move.in_raft}".strip() for move in moves]

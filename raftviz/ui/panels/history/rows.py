@@ -9,8 +9,9 @@ import attrs
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.events.outcomes import event_headline
+from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.history.branch_titles import action_words, branch_title
-from raftviz.core.explain.history.chronicle_lines import ChronicleLine, short_wave_text
+from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.session.milestone_index import moment_after

@@ -6,7 +6,9 @@ The window, slides and homework pages all show the result.
 
 import attrs
 
-from raftviz.core.explain.moves.story_voice import StoryVoice
+from raftviz.core.explain.wordings.clauses import (
+    Voice,
+)
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -16,6 +18,7 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.consequences.future import harms_of
@@ -62,11 +65,11 @@ def of_decision(
     titles, tables = ending_tables(yours, rafts, decision, found.kind)
     opening = UNCOVERED
     if past := found.yours.past:
-        voice = StoryVoice(decision.server.id)
+        voice = Voice(STANDARD_NAMING, decision.server.id)
         titles = [f"{title}, if requests are lost" for title in titles]
         opening = (
-            f"This time nothing was lost. But suppose that the requests from {voice.name(past.sender)} "
-            f"did not reach {voice.names(past.unreached)}."
+            f"This time nothing was lost. But suppose that the requests from {voice.names(past.sender)} "
+            f"did not reach {voice.names(*past.unreached)}."
         )
     tone = "broken" if found.kind == "harm" else "strong"
     endings = (

@@ -2,9 +2,10 @@
 
 import pytest
 
-from raftviz.core.explain.findings.effects import effects_since, is_uncounted_copy
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
+from raftviz.core.explain.findings.copies import is_uncounted_copy
 from raftviz.core.reference.catalogue import CHANGES, place_of
-from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.variants import VARIANTS
 from raftviz.raft.variants.proofs.arguments import ON_ALL_SERVERS, safety_argument, written_argument
@@ -45,9 +46,9 @@ def test_no_story_contains_the_legal_overwrite_of_an_uncounted_copy() -> None:
     for change, answer in ANSWERS:
         session = open_story(answer.story)
         session.go_to_end()
-        for effect in effects_since(0, session.moment):
-            if effect.kind is MilestoneKind.OVERWRITE:
-                assert not is_uncounted_copy(effect.entries[0], effect, session.moment), change
+        for found in changes_between(session.branch, 0, session.count):
+            if found.kind is ChangeKind.DELETION:
+                assert not is_uncounted_copy(found.entries[0], found, session.moment), change
 
 
 def test_each_story_has_at_most_14_moves() -> None:

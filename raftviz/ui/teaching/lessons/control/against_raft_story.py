@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.visible_harm import ticket_words, visible_harm
-from raftviz.core.explain.moves.story_text import entry_names
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.properties import properties
 from raftviz.core.properties.losses import holder_and_loser, lost_bookings, witness_and_actor
 from raftviz.core.properties.properties import harmful
@@ -155,7 +155,7 @@ def _loss(run: ContinuationSession) -> str:
             _, loser = holder_and_loser(violation, witness, actor)
             was_leader = violation.property == properties.LEADER_COMPLETENESS
             verb = f"won term {loser.current_term} without" if was_leader else "lost"
-            entries = entry_names(violation.lost)
+            entries = distinct_entries_words(violation.lost)
             return f"{end.naming.name(loser.id)} {verb} {entries}, which a server has committed."
     return ""
 

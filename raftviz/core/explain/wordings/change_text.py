@@ -1,0 +1,290 @@
+"""Choose the wording of a change, and fill it with the values of its event."""
+
+from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import UNSEEN
+from raftviz.core.explain.findings.copies import is_retry, known_entries
+from raftviz.core.explain.findings.guarantees import guarantees_hold
+from raftviz.core.explain.findings.member_changes import change_between, members_after
+from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words, ticket_holder
+from raftviz.core.explain.wordings import change_words as words
+from raftviz.core.explain.wordings import count_text
+from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
+from raftviz.core.explain.wordings.clauses import (
+    Clause,
+    Voice,
+)
+from raftviz.core.explain.wordings.entry_words import (
+    distinct_entries_words,
+    quoted_command,
+)
+from raftviz.core.properties.check_context import log_holds
+from raftviz.core.session.milestones import Milestone, MilestoneKind
+from raftviz.core.sim.clients.client import SESSION_LOST, Client
+from raftviz.core.sim.clients.client_names import is_named_after
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.units import duration_words
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import ClientRequest, ClientResponse, carries_data
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, needing, paragraph, say, split_reason
+from raftviz.raft.server import Persistent
+from raftviz.raft.state_machine import passenger_of
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+
+_UNTOLD = Wording("")
+
+_OF_RESPONSES = why.COUNT_COPY, why.BACK_OFF, why.NOTHING_NEW
+
+_SAYING_MORE = (
+    why.STAY_LEADER, why.STEP_DOWN_IN_TERM, why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG,
+    why.DELETE_ENTRIES, why.INSTALL_AND_DELETE, why.GATHER,
+)  # fmt: skip
+"""The sentences of these reasons say more than the wording of their change, such as what a bug did."""
+
+
+class ChangeText:
+    """The words for a change, which are empty if it has none. They keep the secrets of ``moment``.
+
+    A ``milestone`` says what the change means for its command. The server ``you`` is the reader.
+    """
+
+    def __init__(
+        self, change: Change, moment: Moment, milestone: Milestone | None = None, you: int = 0
+    ) -> None:
+        self.change, self._moment, self._voice = change, moment, Voice(moment.naming, you)
+        self._meaning = milestone.kind if milestone else None
+        self._request = milestone.request if milestone else None
+        event = change.record.event
+        self._message = event.flight.message if isinstance(event, Delivered) else None
+        self._usual = WORDINGS.get(change.kind, _UNTOLD)
+        self.wording, self._values = self._choose()
+        self.section = "§5.2" if self._meaning is MilestoneKind.TIE else self._usual.section
+
+    def worded(self, template: str, **values: object) -> Clause:
+        """Return a clause about the change. ``{other}`` has sent the message of its event.
+
+        Further fields are ``{term}``, ``{entries}`` with their verb ``{are}``, the values of the recorded reason,
+        and ``Change.value`` as ``{index}`` or ``{candidate}``.
+        """
+        change, because, names = self.change, self.change.because, self._voice.names
+        who, other = change.servers, change.source
+        if because and because.reason in _OF_RESPONSES:
+            who, other = (other,), change.record.part
+        known = {"term": change.term, "index": change.value, **(because.values if because else {})}
+        if "{other}" in template:
+            known["other"] = names(other)
+        if "{candidate}" in template:
+            known["candidate"] = (
+                "yourself" if who == (change.value,) == (self._voice.you,) else names(change.value)
+            )
+        if "{entries}" in template:
+            known["entries"] = distinct_entries_words(change.entries, change.term)
+            known["are"] = "are" if change.entries[1:] else "is"
+        used = {
+            name: value
+            for name, value in (known | self._values).items()
+            if "{" + name in template and name != "me"
+        }
+        return Clause(who, template, used | values, (change,))
+
+    @property
+    def sentence(self) -> Phrase:
+        """What has happened, short enough for a line of a list."""
+        if self._meaning is MilestoneKind.TIE:
+            return count_text.split_vote_words(self.change, self._moment)
+        if (
+            self.change.kind in (Kind.REQUEST, Kind.RETRY, Kind.RESPONSE)
+            and self._request is not None
+        ):
+            return self._voice.tell(self._of_client(self._request))
+        return self._voice.tell(self.worded(self.wording.past))
+
+    @property
+    def clause(self) -> Clause | None:
+        """What has happened, with a short reason. None if the sentence of the recorded reason says more."""
+        wording, because = self.wording, self.change.because
+        if not wording.past:
+            return None
+        if wording is not words.SKIPPED_REPEATS and (reason := self._short_reason):
+            return self.worded(
+                f"{wording.past}{wording.detail}[, <because> {reason.template}]", **reason.values
+            )
+        if because and (
+            because.reason in _SAYING_MORE
+            or because.template in (because.reason.exception, because.reason.retry)
+            or (self.change.kind in UNSEEN and because.template != because.reason.sentence)
+        ):
+            return None
+        return self.worded(wording.past + wording.detail)
+
+    @property
+    def with_reason(self) -> Phrase:
+        """``clause`` as a sentence, or else ``sentence``."""
+        return self._voice.tell(clause) if (clause := self.clause) else self.sentence
+
+    @property
+    def whole(self) -> Phrase:
+        """The sentence, its reason and the remark."""
+        reason = self._short_reason
+        return paragraph(self.sentence, self._voice.tell(reason) if reason else "", self.remark)
+
+    @property
+    def remark(self) -> Phrase:  # noqa: PLR0911 - one return for each kind
+        """What was counted, or what follows."""
+        change, moment = self.change, self._moment
+        if (
+            self._meaning is MilestoneKind.TIE
+            and count_text.concludes(moment)
+            and guarantees_hold(moment)
+        ):
+            return say("No candidate could get a <majority>.")
+        match change.kind:
+            case Kind.WIN:
+                return count_text.voters_words(change, moment)
+            case Kind.REDIRECT if change.because and self.wording.past:
+                return change.because.say("{known_leader}.")
+            case Kind.COPY:
+                return count_text.copies_words(change, moment, self._meaning)
+            case Kind.DELETION:
+                return count_text.loss_words(change, moment)
+            case Kind.COMMIT if self._short_reason:
+                return count_text.commit_rule(change, moment)
+        return NOTHING_SAID
+
+    @property
+    def saving(self) -> Clause | None:
+        """Whether a vote or new entries are on the disk at the moment. None if this could reveal a bug."""
+        change, moment = self.change, self._moment
+        is_vote = change.kind in (Kind.VOTE, Kind.OWN_VOTE)
+        if not (is_vote or change.kind in (Kind.APPEND, Kind.COPY)) or hides_rules(moment):
+            return None
+
+        def has_it(data: Persistent) -> bool:
+            if is_vote:
+                return (data.current_term, data.voted_for) == (change.term, change.value)
+            return log_holds(data.log, change.entries[-1].index, change.entries[-1].term)
+
+        disk = moment.history.host_at(moment.branch, change.record.part, moment.count).disk
+        if has_it(disk.durable):
+            verb = words.SAVED
+        elif any(has_it(write.persistent) for write in disk.writes):
+            verb = words.SAVING
+        elif moment.history.is_recording:
+            return None
+        else:
+            verb = words.UNSAVED
+        entries = "the new entries" if change.entries[1:] else "the new entry"
+        return Clause(change.servers, verb + ("{its} <vote>{s}" if is_vote else entries))
+
+    @property
+    def _short_reason(self) -> Clause | None:
+        change, because, reasons = self.change, self.change.because, self.wording.reasons
+        if change.kind is Kind.COMMIT:
+            text = count_text.commit_count(change, self._moment)
+        elif not (because and reasons):
+            return None
+        elif because.reason in reasons and because.template == because.reason.sentence:
+            template = reasons[because.reason]
+            return self.worded(template) if change.source or "{other}" not in template else None
+        else:
+            _, text = split_reason(because.title)
+        # These words are in the singular, so the value ``owner`` keeps other servers from sharing them.
+        return (
+            Clause(change.servers, "{reason}", {"reason": text, "owner": change.servers})
+            if text
+            else None
+        )
+
+    def _choose(self) -> tuple[Wording, dict[str, object]]:  # noqa: C901, PLR0911, PLR0912 - one return for each case
+        """Return the wording, and the values that only this wording needs."""
+        change, moment, because, usual = self.change, self._moment, self.change.because, self._usual
+        match change.kind:
+            case Kind.WIN if because and because.reason is why.STAY_LEADER:
+                return words.KEPT_LEADERSHIP, {}
+            case Kind.WIN if count := count_text.exact_votes(change, moment):
+                return usual, {"votes": needing("roles", counted(len(count.agreed), "vote"))}
+            case Kind.WIN:
+                return words.UNCOUNTED_WIN, {}
+            case Kind.REDIRECT if isinstance(self._message, ClientRequest):
+                return usual, {"command": quoted_command(self._message.command.text)}
+            case Kind.APPEND if is_retry(change):
+                return words.REPEATED_APPEND, {}
+            case Kind.APPEND if len(change.entries) == 1 and (
+                new := change.entries[0].configuration
+            ):
+                at = change.entries[0].index
+                old = members_after(moment, change.server.log, at - 1)
+                members = change_between(old, new, at, moment.naming).words
+                return words.NEW_MEMBERS, {"index": at, "members": members or "lists the members"}
+            case Kind.COPY if self._meaning is MilestoneKind.CATCH_UP:
+                return words.CATCH_UP, {}
+            case Kind.COPY if self._meaning is MilestoneKind.MAJORITY and count_text.concludes(
+                moment
+            ):
+                if count_text.copy_count(change, moment, ()).needs_majority:
+                    return words.MAJORITY, {}
+            case Kind.COMMIT if repeats := count_text.skipped_repeats(change, moment):
+                if repeats[1:]:
+                    return words.SKIPPED_REPEATS, {
+                        "repeats": f"{len(repeats)} repeats",
+                        "them": "them",
+                    }
+                repeat = f"#{repeats[0]} as a repeat" if change.entries[1:] else "the repeat"
+                return words.SKIPPED_REPEATS, {"repeats": repeat, "them": "it"}
+            case Kind.KNOWN_COMMIT if (because and because.wording) or moment.network.is_overruled:
+                return words.DOUBTFUL_COMMIT, {}
+            case Kind.CONFIRMATION if (
+                because and change.source and isinstance(index := because.values.get("index"), int)
+            ):
+                named = distinct_entries_words(
+                    change.server.log.slice_with_compacted(index, index), change.term
+                )
+                return usual, {"entries": named or say("{index:entry}", index=index)}
+            case Kind.DECISION if because and self._message:
+                if because.reason in words.OF_DECISIONS and carries_data(self._message):
+                    named = distinct_entries_words(known_entries(change.record), change.term)
+                    return words.KNOWN_ENTRIES if named else _UNTOLD, {"entries": named}
+                return words.OF_DECISIONS.get(because.reason, _UNTOLD), {}
+        lacks_message = not change.source and change.kind in (*UNSEEN, Kind.INSTALL)
+        return _UNTOLD if lacks_message or change.kind is Kind.REDIRECT else usual, {}
+
+    def _of_client(self, number: int) -> Clause:
+        change, client = self.change, self.change.record.after
+        request = self._moment.branch[number]
+        assert isinstance(request.after, Client)
+        assert request.after.operation is not None
+        text = request.after.waiting or request.after.operation.command.text
+        command, passenger = quoted_command(text), for_display(passenger_of(text))
+        is_own = is_named_after(self._moment.naming.name(request.part), passenger)
+        whose = "" if is_own else f" for {passenger}"
+        if isinstance(client, Client) and client.operation is not None:
+            again = " again," if change.kind is Kind.RETRY else ""
+            template = "{me} sent {command}" + again + " to {server}."
+            asked = "tried again, and asked" if again else "asked"
+            if passenger:
+                template = "{me} " + asked + " {server} for a seat{whose}."
+            if client.waiting:
+                template = "{me} " + asked + " {server} for a session, to send {command}."
+            server = self._voice.names(client.operation.asked)
+            return self.worded(template, command=command, whose=whose, server=server)
+        if change.record.has(SESSION_LOST):
+            return self.worded("")
+        result = self._message.result if isinstance(self._message, ClientResponse) else None
+        template = "{me} got the response{result} to {command} after {took}."
+        if result and ticket_holder(text, result):
+            template = "{me} got the ticket{result}{whose} after {took}."
+        machine = self._moment.history.settings.options.blank.machine
+        if result and is_seat_count(text, result, machine):
+            template = "{me}'s read returned{result} after {took}."
+            result = receipt_words(text, result, machine)
+        return self.worded(
+            template,
+            result="" if result is None else f" “{for_display(result)}”",
+            command=command,
+            whose=whose,
+            took=duration_words(change.record.time_us - request.time_us),
+        )

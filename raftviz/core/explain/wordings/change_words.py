@@ -1,0 +1,183 @@
+"""The wordings of each kind of change, for captions, *History*, moves and stories.
+
+One thing has one verb. A server *appends* entries to its log, and *saves* them on its disk. It *refuses* a vote,
+and *rejects* a leader's request. In a story, a leader *copies* entries, like the move of the whiteboard.
+``Clause`` and ``ChangeText.worded`` explain the fields of the templates.
+"""
+
+from collections.abc import Mapping
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+
+
+@attrs.frozen
+class Wording:
+    """A short clause in the past tense, and for stories in the present tense. Either can be empty."""
+
+    past: str
+    present: str = ""
+    reasons: Mapping[why.Reason, str] = attrs.Factory(dict)
+    """Short forms of the recorded reasons. If there are any, the other reasons are quoted."""
+    detail: str = ""
+    """What a caption adds to ``past``."""
+    section: str = ""
+
+
+_IN_TERM = "[ in <term> {term}]"
+_OLD_TERM = "the request had the old <term> {their_term}"
+_OLD_LOG = "the log of {other} was less up-to-date"
+_HAS_LEADER = "a <leader> could still be working"
+_FOLLOWING = {
+    why.STEP_DOWN: "{other} had the higher <term> {term}",
+    why.FOLLOW_LEADER: "{it} heard from the <leader> {other}",
+}
+
+WORDINGS = {
+    Kind.CRASH: Wording("{me} crashed", "{me} {crashes|crash}"),
+    Kind.SHUTDOWN: Wording("{me} was shut down"),
+    Kind.RESTART: Wording("{me} restarted", "{me} {restarts|restart}"),
+    Kind.PAUSE: Wording("{me} was paused"),
+    Kind.RESUME: Wording("{me} was resumed"),
+    Kind.UNKNOWN_STATUS: Wording("the state of {me} is unknown from here on"),
+    Kind.LOST_TERM: Wording(
+        "{me} went back to <term> {term}", "{me} {forgets|forget} {its} <term>"
+    ),
+    Kind.LOST_VOTE: Wording(
+        "{me} forgot {its} <vote>{s} for {candidate}",
+        "{me} {forgets|forget} {its} <vote> for {candidate}",
+    ),
+    Kind.LOST_ENTRIES: Wording("{me} lost {entries}", "{me} {loses|lose} {entries}"),
+    # Elections
+    Kind.PRE_ELECTION: Wording(
+        "{me} asked for pre-<votes>",
+        reasons={extensions.ASK_PRE_VOTES: "it received no <heartbeat> in time"},
+    ),
+    Kind.PRE_VOTE: Wording("{me} answered <that> {it} would <vote> for {other}"),
+    Kind.PRE_REFUSAL: Wording(
+        "{me} would not <vote> for {other}",
+        reasons={
+            extensions.REFUSE_PRE_VOTE_LEADER: _HAS_LEADER,
+            extensions.REFUSE_PRE_VOTE_TERM: "{it} had already reached <term> {term}",
+            extensions.REFUSE_PRE_VOTE_LOG: _OLD_LOG,
+        },
+    ),
+    Kind.STOP_ASKING: Wording("{me} stopped asking for pre-<votes>", reasons=_FOLLOWING),
+    Kind.ELECTION: Wording(
+        "{me} started an <election>",
+        "{me} {starts an|start|start an} <election>{s}",
+        {extensions.START_AFTER_PRE_VOTES: "a <majority> would vote for it"},
+        _IN_TERM,
+    ),
+    Kind.TERM: Wording("{me} moved to <term> {term}"),
+    Kind.OWN_VOTE: Wording("{me} <voted> for itself"),
+    Kind.VOTE: Wording(
+        "{me} <voted> for {candidate}", "{me} {votes|vote} for {other}", detail=_IN_TERM
+    ),
+    Kind.REPEATED_VOTE: Wording("{me} <voted> for {other} again"),
+    Kind.KEPT_VOTE: Wording("{me} kept {its} old <vote>{s} for {candidate}", detail=_IN_TERM),
+    Kind.REFUSAL: Wording(
+        "{me} refused to <vote> for {other}",
+        "{me} {refuses|refuse}",
+        {
+            why.REFUSE_VOTE_STALE_TERM: _OLD_TERM,
+            why.REFUSE_VOTE_ALREADY_VOTED: "{it} had already voted" + _IN_TERM,
+            why.REFUSE_VOTE_LOG_BEHIND: _OLD_LOG,
+        },
+    ),
+    Kind.GIVE_UP: Wording("{me} gave up {its} <election>{s}", reasons=_FOLLOWING),
+    Kind.WIN: Wording(
+        "{me} won[ <term> {term}] with {votes}",
+        "{me} {wins|win} <term> {term} {company}",
+        section="§5.2",
+    ),
+    Kind.STEP_DOWN: Wording(
+        "{me} stepped down as the <leader>",
+        "{me} {steps|step} down",
+        {**_FOLLOWING, extensions.LEAVE_CLUSTER: "it is no longer a voting member"},
+        section="§5.1",
+    ),
+    # Logs
+    Kind.REDIRECT: Wording("{me} is not the <leader>, so it rejected {command}"),
+    Kind.APPEND: Wording("{me} appended {entries} to its log", section="§5.3"),
+    Kind.COPY: Wording(
+        "{me} appended {entries}", "{me} {copies|copy} {entries} to {followers}", section="§5.3"
+    ),
+    Kind.REJECTION: Wording(
+        "{me} rejected the request of {other}",
+        "{me} {rejects|reject} the request",
+        {
+            why.REJECT_STALE_LEADER: _OLD_TERM,
+            why.REJECT_MISSING: "{it} lacked {index:entry}",
+            why.REJECT_MISMATCH: "{its} {index:entry} was different",
+        },
+    ),
+    Kind.DELETION: Wording(
+        "{me} deleted {entries}",
+        "{me} {deletes|delete} {entries}",
+        dict.fromkeys((why.REPLACE_ENTRIES, why.INSTALL), "the log of {other} was different"),
+        section="§5.3",
+    ),
+    Kind.COMMIT: Wording(
+        "{me} <committed> {entries}", "{me} {commits|commit} {entries}", section="§5.3"
+    ),
+    Kind.KNOWN_COMMIT: Wording(
+        "{me} learned <that> {entries} {are} <committed>",
+        "{me} {learns|learn} <that> {entries} {are} <committed>",
+        section="§5.3",
+    ),
+    Kind.COMMIT_INDEX: Wording("{me} set {its} <commit> index to {index}"),
+    Kind.SNAPSHOT: Wording(
+        "{me} took a snapshot up to {index:entry}", "{me} {takes|take} a snapshot"
+    ),
+    Kind.INSTALL: Wording(
+        "{me} installed the snapshot of {other}, which ends with the <committed> {index:entry}",
+        "{me} {installs|install} a snapshot",
+    ),
+    # Disks
+    Kind.SAVED_ENTRIES: Wording("{me} saved {entries}"),
+    Kind.SAVED_SNAPSHOT: Wording("{me} saved the snapshot"),
+    Kind.SAVED_VOTE: Wording("{me} saved {its} <vote>{s}"),
+    Kind.SAVED_TERM: Wording("{me} saved the new <term>"),
+    Kind.FINISHED_WRITE: Wording("{me} finished writing to {its} disk{s}"),
+    # Responses: {me} has sent them to {other}, so that their senders can share a clause.
+    Kind.CONFIRMATION: Wording("{other} counted the confirmation{s} of {me} for {entries}"),
+    Kind.BACK_OFF: Wording("after the rejection{s} by {me}, {other} went back to {index:entry}"),
+}
+
+OF_DECISIONS = {
+    why.FOLLOW_LEADER: Wording("{me} recognized {other} as the <leader>"),
+    why.HEAR_HEARTBEAT: Wording("{me} answered the <heartbeat> of {other}, which had no entries"),
+    why.NOTHING_NEW: Wording("{other} received the response{s} of {me}"),
+    extensions.IGNORE_VOTE_REQUEST: Wording(
+        "{me} ignored the <vote> request of {other}",
+        reasons={extensions.IGNORE_VOTE_REQUEST: _HAS_LEADER},
+    ),
+}
+"""The decisions that servers can share. Any other decision keeps the sentence of its reason."""
+
+# These wordings replace the usual one in some events.
+UNCOUNTED_WIN = Wording("{me} became the <leader>[ of <term> {term}]")
+KEPT_LEADERSHIP = Wording(
+    "{me} stayed the <leader>" + _IN_TERM, "{me} {stays|stay} the <leader>" + _IN_TERM
+)
+LATE_VOTE = Wording("", "{me} also {votes|vote} for {other}")
+REPEATED_APPEND = Wording("{me} appended {entries} again: the request was repeated")
+NEW_MEMBERS = Wording(
+    "{me} appended {index:entry}, which {members}",
+    "{me} {decides|decide} that the cluster consists of {members}",
+)
+CATCH_UP = Wording("{me} appended missing entries")
+MAJORITY = Wording("{me} appended {entries}[, which {are} now on a <majority>]")
+KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
+COMMITTED_COPY = Wording("", "{me} {commits|commit}")
+SKIPPED_REPEATS = Wording("{me} <committed> {entries}, but recognized {repeats} and skipped {them}")
+DOUBTFUL_COMMIT = Wording(
+    "{me} marked {entries} as <committed>", "{me} {marks|mark} {entries} as <committed>"
+)
+LOST_REQUEST = Wording("the request{s} to {me} {was|were} lost")
+LOST_RESPONSE = Wording("the response{s} of {me} {was|were} lost")
+SAVED, SAVING, UNSAVED = "{me} saved ", "{me} {is|are} still saving ", "{me} did not save "

@@ -1,0 +1,235 @@
+"""The counts behind a win, a copy, a deletion and a commit, in words. They keep the secrets of their moment."""
+
+from collections.abc import Collection
+
+from raftviz.core.changes.change import Change
+from raftviz.core.explain.findings.copies import holders, is_uncounted_copy
+from raftviz.core.explain.findings.guarantees import guarantees_hold, has_secret_bug, may_cite
+from raftviz.core.explain.wordings.entry_words import (
+    entries_words,
+)
+from raftviz.core.properties.check_context import log_holds
+from raftviz.core.session.milestones import MilestoneKind, counting_server
+from raftviz.core.sim.fault_reasons import DECIDED, PANIC
+from raftviz.core.sim.history import Moment, Record, hosts_at
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import event_counts, has_own_rule, hides_rules, known_cluster
+from raftviz.core.sim.proven_rules import quorums_at
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
+from raftviz.core.sim.repeats import skipped_indexes
+from raftviz.core.sim.split_vote import split_votes
+from raftviz.raft import reasons as why
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
+from raftviz.raft.server import Follower
+from raftviz.system.plurals import counted
+
+
+def is_unusual(record: Record, moment: Moment) -> bool:
+    """Return whether an event's reasons say more than its changes, such as what a bug did."""
+    if record.has(why.LEADER_COMMITS) and not record.has(PANIC) and quorums_at(moment):
+        return False
+    return record.has(DECIDED, PANIC, why.DELETE_ENTRIES, why.INSTALL_AND_DELETE) or any(
+        because.reason in (why.WIN_ELECTION, why.LEADER_COMMITS, why.STORE_ENTRIES)
+        and because.template in (because.reason.exception, because.reason.alone)
+        for because in record.because
+    )
+
+
+def concludes(moment: Moment) -> bool:
+    """Return whether a sentence may say what follows from an event."""
+    return not (moment.secrecy.hides_conclusions or moment.history.is_bug_hunt)
+
+
+def _after(change: Change, moment: Moment) -> Moment:
+    return Moment(moment.history, moment.branch, change.number + 1, change.record.time_us)
+
+
+def _decided(change: Change, moment: Moment, what: Counted) -> QuorumCount | None:
+    """Return the count by which the server won or committed. A recording can lack it."""
+    count = event_counts(_after(change, moment), change.record).get(what)
+    return count if count and count.agreed else None
+
+
+def split_vote_words(change: Change, moment: Moment) -> Phrase:
+    """Say how many votes each candidate had."""
+    votes = split_votes(moment.history, moment.branch, change.number + 1)
+    counts = joined(
+        ", ",
+        (
+            say(
+                "{who} had {count}", who=moment.naming.mentions([who]), count=counted(count, "vote")
+            )
+            for who, count in votes.items()
+        ),
+    )
+    if len({*votes.values()}) == 1:
+        count = counted(max(votes.values()), "vote")
+        counts = say("{who} had {count} each", who=moment.naming.mentions(votes), count=count)
+    template = "Split vote: {counts}." if concludes(moment) else "{counts}."
+    return say(template, counts=needing("roles", counts))
+
+
+def exact_votes(change: Change, moment: Moment) -> QuorumCount | None:
+    """Return the votes with which the server won, unless it can have counted votes that it did not get."""
+    is_exact = may_cite(_after(change, moment), change.record.part, "add_vote", "accepts_term")
+    return _decided(change, moment, Counted.VOTES) if is_exact else None
+
+
+def voters_words(change: Change, moment: Moment) -> Phrase:
+    """Say whose votes a winner has counted."""
+    if (count := _decided(change, moment, Counted.VOTES)) is None:
+        return NOTHING_SAID
+    if exact_votes(change, moment) is None:
+        possible = needing("roles", counted(len(count.voters), "vote"))
+        return say("It counted {count} of {votes}.", count=len(count.agreed), votes=possible)
+    template = "It got {votes}."
+    if concludes(moment) and count.is_reached:
+        if count.needs_majority:
+            template = "It got {votes}, a majority."
+        elif count.is_plain:
+            template = "It got {votes}, and needed {needed}."
+    if change.server.id not in count.voters:
+        template += " Its own <vote> does not count."
+    votes = _votes_of(moment, {*count.agreed})
+    return paragraph(
+        say(template, votes=votes, needed=count.needed_text), late_votes(change, moment)
+    )
+
+
+def late_votes(change: Change, moment: Moment) -> Phrase:
+    """Name the votes that the stage shows, although they had no part in a win."""
+    count = exact_votes(change, moment)
+    awaited = {*count.voters} - {*count.agreed} if count else ()
+    late = {
+        host.id
+        for host in moment.state.hosts.values()
+        if (host.server.current_term, host.server.voted_for) == (change.term, change.server.id)
+        if host.id in awaited and not host.unknown
+    }
+    return (
+        say("It did not wait for {votes}.", votes=_votes_of(moment, late)) if late else NOTHING_SAID
+    )
+
+
+def _votes_of(moment: Moment, voters: set[int]) -> Phrase:
+    template = "the <vote> of {voters}" if len(voters) == 1 else "the <votes> of {voters}"
+    return say(template, voters=moment.naming.mentions(voters))
+
+
+def copy_count(change: Change, moment: Moment, servers: Collection[int]) -> QuorumCount:
+    """Count these servers as the leader would for an entry of its term."""
+    leader = counting_server(hosts_at(moment).values(), change.server)
+    cluster = known_cluster(moment, leader.id)
+    return count_quorum(cluster, leader, Counted.COPIES, agreed=servers)
+
+
+def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> Phrase:
+    """Say which servers have the last entry of a change, and what its commit needs."""
+    last = change.entries[-1]
+    servers = holders(last, moment, moment.count)
+    # The sentence stays below the stage while further copies arrive.
+    template = "By then, {servers} had"
+    template += " the last one" if change.entries[1:] else " it"
+    saving = _saving_leader(change, moment) if concludes(moment) else ()
+    template += ", but {saving} was still saving it." if saving else "."
+    count = copy_count(change, moment, servers)
+    # A leader does not count the copies of an entry from an earlier term (§5.4.2).
+    is_counted = last.term == change.term and count.is_plain
+    is_known = not (hides_rules(moment) or has_own_rule(moment, count.what))
+    if concludes(moment) and is_counted and is_known:
+        if kind is MilestoneKind.FIRST_COPY:
+            template += " A <commit> needs {needed}"
+            template += ", not counting {uncounted}." if count.uncounted else "."
+        elif kind is MilestoneKind.MAJORITY and isinstance(change.server.role, Follower):
+            template += " The <leader> knows only of confirmed copies."
+    return say(
+        template,
+        servers=moment.naming.mentions(servers),
+        needed=count.needed_text,
+        uncounted=moment.naming.mentions(count.uncounted),
+        saving=moment.naming.mentions(saving),
+    )
+
+
+def _saving_leader(change: Change, moment: Moment) -> tuple[int, ...]:
+    """Return the sender of the entries, if it still writes the last one to its disk (dissertation §10.2.1)."""
+    host, last = hosts_at(moment).get(change.source), change.entries[-1]
+    if not (host and host.disk.writes and host.server.log.term_at(last.index) == last.term):
+        return ()
+    return () if log_holds(host.disk.durable.log, last.index, last.term) else (host.id,)
+
+
+def loss_words(change: Change, moment: Moment) -> Phrase:
+    """Say whether the entries that a message has replaced were committed."""
+    number, (first, *later) = change.number, change.entries
+    is_replaced = change.source and change.server.log.last_index >= first.index
+    if moment.history.is_recording or not (is_replaced and concludes(moment)):
+        return NOTHING_SAID
+    if is_uncounted_copy(first, change, moment):
+        template = "The old {index:entry} was <committed> without this copy[, in a later <term>]"
+        template += ", and stays committed." if guarantees_hold(moment) else "."
+        return say(template, index=first.index)
+    if moment.branch.committed(number).event_of(first.index, first.term) is not None:
+        return say("But {first} was <committed>.", first=entries_words([first]))
+    had = copy_count(change, moment, holders(first, moment, number))
+    template = "The old entries were" if later else "The old entry was"
+    template += " never <committed>"
+    if had.is_reached and had.agreed[1:]:
+        template += ", although {count} {noun} had " + ("the first one" if later else "it")
+    noun = "voters" if had.uncounted else "servers"
+    return say(template + ".", count=len(had.agreed), noun=noun)
+
+
+def skipped_repeats(change: Change, moment: Moment) -> list[int]:
+    """Return the indexes of the committed entries that a leader has skipped as repeats."""
+    leader = change.record.after
+    assert isinstance(leader, Host)
+    skipped = skipped_indexes(_after(change, moment), leader) if concludes(moment) else ()
+    return [entry.index for entry in change.entries if entry.index in skipped]
+
+
+def commit_count(change: Change, moment: Moment) -> Phrase:
+    """Return a clause about the copies that a leader has counted, or nothing if they are unknown or secret."""
+    count, because, names = (
+        _decided(change, moment, Counted.COPIES),
+        change.because,
+        moment.naming.mentions,
+    )
+    last = change.server.log.slice_with_compacted(change.value, change.value)
+    if count is None or because is None or moment.secrecy.hides_conclusions:
+        return NOTHING_SAID
+    if count.is_plain and count.is_reached and not count.needs_majority:
+        template = "it counted {last} on {servers}, and a <commit> needs {needed} "
+        template += "copy" if [group.needed for group in count.groups] == [1] else "copies"
+    elif is_unusual(change.record, _after(change, moment)) or len(count.agreed) < 2:
+        return NOTHING_SAID
+    elif because.template != because.reason.sentence or has_secret_bug(_after(change, moment)):
+        template = "it counted {last} as stored on {servers}"
+    else:
+        template = "it counted a <majority> ({old})"
+        if count.members.outgoing:
+            template += " of the old list and a majority ({new}) of the new list"
+        template += "" if change.entries == last else " for {last}"
+    is_ambiguous = (
+        sum(entry.text == last[0].text for entry in {*change.entries, *last}) > 1 if last else True
+    )
+    return say(
+        template,
+        last=say("{index:entry}", index=change.value) if is_ambiguous else entries_words(last),
+        servers=names(count.agreed),
+        needed=count.needed_text,
+        old=names(count.groups[0].agreed),
+        new=names(count.groups[-1].agreed),
+    )
+
+
+def commit_rule(change: Change, moment: Moment) -> Phrase:
+    """Say why the counted majority is enough (§5.4.2), if the leader has followed this rule."""
+    because = change.because
+    if not because or because.template != because.reason.sentence or has_secret_bug(moment):
+        return NOTHING_SAID
+    template = "This entry is from the current <term> {term}"
+    template += ", so it is safe." if guarantees_hold(moment) else "."
+    if change.entries[0].index < change.value:
+        template += " This commits the entries before it, too."
+    return say(template, term=change.term)
