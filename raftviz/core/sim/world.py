@@ -62,6 +62,7 @@ from raftviz.core.sim.timeouts import Timeouts
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US, RunningMove
 from raftviz.core.sim.wordings.table import reworded
+from raftviz.core.sim.wordings.unsent import unless_sent
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
@@ -656,8 +657,8 @@ class World(ClientSimulator):
             self.queue.add_client(after)
             if self._client_index is not None:
                 self._client_index.note(before, after)
-        if self._has_wrong_rules:
-            because = self._with_changed_rules(part, because)
+        if self._has_wrong_rules or (type(after) is Host and after.disk.writes):
+            because = self._reworded(part, after, because)
         flights: tuple[Flight, ...] = ()
         if self._new_flights:
             flights = tuple(self._new_flights)
@@ -685,6 +686,14 @@ class World(ClientSimulator):
                 self.update_rules()
                 self._update_timing()
         return before
+
+    def _reworded(self, part: Address, after: Part, because: Because) -> Because:
+        """Return explanations that are true under changed rules, and while messages wait for a disk."""
+        if self._has_wrong_rules:
+            because = self._with_changed_rules(part, because)
+        if type(after) is Host and after.disk.writes:
+            because = tuple([unless_sent(told, after, self._new_flights) for told in because])
+        return because
 
     def _with_changed_rules(
         self, part: Address, because: tuple[Explanation, ...]

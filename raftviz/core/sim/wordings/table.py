@@ -16,6 +16,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.wordings import doubts
 from raftviz.core.sim.wordings.doubts import Circumstances, Doubt, by_any, by_own, only_secret
+from raftviz.core.sim.wordings.unsent import UNSENT
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation, Reason
@@ -290,8 +291,8 @@ def reworded(
 
 def as_recorded(because: Explanation, sentence: str) -> Explanation:
     """Return an explanation with the text that a recording has for it, if this is one of its wordings."""
-    rewordings = REWORDINGS.get(because.reason, ())
-    for text in (because.reason.retry, *(rewording.text for rewording in rewordings)):
+    texts = (rewording.text for rewording in REWORDINGS.get(because.reason, ()))
+    for text in (because.reason.retry, UNSENT.get(because.reason, ""), *texts):
         other = because.with_wording(text)
         with suppress(KeyError):  # A recording can lack a value of this text.
             if other.sentence == sentence:
