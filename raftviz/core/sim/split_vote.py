@@ -1,6 +1,6 @@
 """Recognize a split vote: an election that none of its candidates can win any more (§5.2)."""
 
-from raftviz.core.sim.history import Branch, History, Moment
+from raftviz.core.sim.history import Branch, History, Moment, hosts_at
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.moment_counts import counts_at, known_cluster
@@ -65,6 +65,24 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
         for host in hosts
         if host.id in votes
     }
+
+
+def awaits_votes(moment: Moment) -> bool:
+    """Return whether a vote request is still on its way to a server that would grant it."""
+    hosts = hosts_at(moment)
+    term = max(host.server.current_term for host in hosts.values())
+    messages = [
+        (flight.source, flight.target, flight.message)
+        for flight in moment.branch.flights(moment.count).values()
+    ]
+    for host in hosts.values():
+        messages += ((host.id, *pair) for write in host.disk.writes for pair in write.messages)
+    return any(
+        hosts[target].server.current_term < term or not hosts[target].server.voted_for
+        for source, target, message in messages
+        if isinstance(message, RequestVoteRequest) and message.term == term
+        if target in _willing_voters(hosts[source].server, [*hosts.values()], moment.network)
+    )
 
 
 def _elect(moment: Moment, candidate: Server, voters: set[int]) -> bool:
