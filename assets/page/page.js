@@ -181,8 +181,10 @@
       const { diagram, logs, timeline } = this.boards;
       const title = (text) => element("h2", this.name ? `${text}: ${this.name}` : text);
       this.sentence = element("span.sentence");
-      this.sentence.setAttribute("aria-live", "polite");
-      this.steps = element("span.steps");
+      [this.check, this.outcome, this.others] = [element("span"), element("b"), element("span.rest")];
+      this.steps = element("span.steps", this.check, this.outcome);
+      const said = element("div.said", this.sentence, element("div.quiet-line", this.steps, this.others));
+      said.setAttribute("aria-live", "polite");
       this.section = button("button.section", () => {
         const card = this.cards[this.violations.findIndex(({ at }) => at[0] === this.told)];
         if (card && slide.shows.violations) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
@@ -190,7 +192,7 @@
         go(this.worded ? this.times[this.worded] : time, this, this.worded, true);
       });
       this.age = element("span.age");
-      this.why = element("div.why", element("div.said", this.sentence, this.steps), this.age, this.section);
+      this.why = element("div.why", said, this.age, this.section);
       this.more = Object.assign(element("p.details"), { hidden: true });
       this.noteLine = element("p.muted", this.note);
       this.panelArea = element("div.panels");
@@ -479,9 +481,11 @@
 
     showTexts() {
       const { count, worded, boards } = this;
-      const [level, sentence, section, details, decision] = this.point?.texts ?? this.events.slice(1).map((track) => track[worded]);
-      write(this.sentence, `${texts[sentence]} ${texts[valueAt(this.silence, count)]}`.trim());
-      write(this.steps, texts[decision]);
+      const [level, sentence, others, section, details, check, outcome] = this.point?.texts ?? this.events.slice(1).map((track) => track[worded]);
+      write(this.sentence, texts[sentence]);
+      write(this.check, texts[check]);
+      write(this.outcome, texts[outcome]);
+      write(this.others, `${texts[others]} ${texts[valueAt(this.silence, count)]}`.trim());
       write(this.section, `Why? ${texts[section]}`.trim());
       write(this.more, texts[details] || texts[sentence]);
       this.why.classList.toggle("broken", level === levels.VIOLATION);

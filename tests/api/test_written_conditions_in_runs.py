@@ -7,7 +7,6 @@ import attrs
 import pytest
 
 import raftviz
-from raftviz.core.explain.decisions.decision_steps import decision_line
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.fault_reasons import PANIC
@@ -19,6 +18,7 @@ from raftviz.tools.search.random.campaign import random_settings
 from raftviz.tools.search.random.random_user import RandomUser
 from raftviz.tools.search.run_plan import SearchGoal
 from tests.cli.command_line import raftviz as command
+from tests.core.explain.moments import decision_line
 from tests.core.sim.worlds import a_world, do, played, run
 from tests.random_runs import runs
 from tests.ui.teaching.share.pages import everything_in

@@ -63,5 +63,5 @@ def test_a_page_that_stops_by_itself_shows_the_resting_point(browser, qapp, tmp_
     browser.open(write_page(tmp_path / "run.html", whole(session)))
     browser.press(*"+" * 12, Keys.SPACE)
     browser.wait_until(lambda: browser.text("#play") == "Again")
-    assert browser.texts(".sentence") == [str(resting_point(session).phrase)]
+    assert browser.texts(".sentence, .rest") == [*map(str, resting_point(session).headline.lines)]
     assert len(messages_of_page(browser)) == len(session.moment.state.flights) > 0

@@ -81,7 +81,7 @@ def test_a_page_plays_to_its_end_with_another_speed(browser, eventful):
 
 def said(browser: Browser) -> str:
     """Return the sentence and the steps below it."""
-    return browser.text(".sentence, .steps").strip()
+    return " ".join(filter(None, browser.texts(".sentence, .steps, .rest")))
 
 
 def said_in(window) -> str:
@@ -327,7 +327,7 @@ def test_playback_stops_at_a_violation_and_explains_it(browser, tmp_path):
     assert browser.texts(".violation") == []
     browser.press(*"+" * 12, Keys.SPACE)
     browser.wait_until(lambda: browser.text("#play") == "Play" and browser.time_ms > 400)
-    assert "leads without" in browser.texts(".sentence")[0]
+    assert "leads without" in browser.texts(".said")[0]
     assert browser.texts(".violation[open]") == []
     browser.click("button.section")
     assert "Leader Completeness" in browser.text(".violation[open]")

@@ -106,7 +106,7 @@ def test_a_wrong_answer_is_explained_alone_after_its_message_has_arrived(page):
     answer(page, "No")
     assert picture(page) != asked
     assert "The request has arrived." in page.text(".verdict .explanation")
-    assert not page.text(".narration, .asked, .sentence")
+    assert not page.text(".narration, .asked, .sentence, .rest")
 
 
 def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):

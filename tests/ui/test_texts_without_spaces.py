@@ -2,13 +2,16 @@
 
 from PySide6.QtWidgets import QPushButton
 
+from raftviz.core.explain.captions.point import StagePoint
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.teaching.classes.slide_text import _without_buttons
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.answer_forms import ListForm, Mark, choice_button
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.shell.lesson_view.step_height import _text_height
-from raftviz.ui.stage.caption.widget import _Sentence
+from raftviz.ui.stage.caption.widget import Caption
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.pieces import NoteLook
 from raftviz.ui.stage.model.cards.notes import RowNote
@@ -38,10 +41,10 @@ def test_the_button_that_confirms_names_a_long_answer(qtbot):
 
 
 def test_a_caption_without_room_ends_with_an_ellipsis(qtbot):
-    sentence = _Sentence()
-    qtbot.addWidget(sentence)
-    sentence.resize(200, sentence.fontMetrics().height() * 2)
-    sentence.show_text(TEXT * 3)
+    qtbot.addWidget(caption := Caption())
+    caption.resize(300, caption.height())
+    caption.show_point(StagePoint(Headline(TEXT * 9, ""), NO_SUBJECT))
+    sentence = caption.headline
     assert sentence.text().startswith(TEXT[:5])
     assert sentence.text().endswith("…")
 

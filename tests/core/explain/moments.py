@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.explain.decisions.decision_steps import notable_decision
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
@@ -45,3 +46,8 @@ def after(statements: str, options: str = "") -> Session:
     )
     session.go_to_end()
     return session
+
+
+def decision_line(moment: Moment) -> str:
+    decision = notable_decision(moment)
+    return decision.line if decision else ""

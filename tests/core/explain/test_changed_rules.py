@@ -4,12 +4,12 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.decisions.decision_steps import decision_line
 from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
 from tests.core.explain.chronicle_lines import chronicle
+from tests.core.explain.moments import decision_line
 from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import board, sentence
 

@@ -6,11 +6,11 @@ import attrs
 import pytest
 
 from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS
-from raftviz.core.explain.decisions.decision_steps import MARKS, decision_at, decision_line
+from raftviz.core.explain.decisions.decision_steps import MARKS, decision_at
 from raftviz.core.sim.history import History
 from raftviz.raft import reasons as why
 from raftviz.raft.rules import Rules
-from tests.core.explain.moments import after, first, moments, outdated_candidate
+from tests.core.explain.moments import after, decision_line, first, moments, outdated_candidate
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
 

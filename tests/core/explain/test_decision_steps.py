@@ -11,7 +11,6 @@ from raftviz.core.explain.decisions.decision_steps import (
     CHANGED,
     Decision,
     decision_at,
-    decision_line,
 )
 from raftviz.core.explain.decisions.rule_phrases import RulePhrases
 from raftviz.core.recordings.writer import recording_lines
@@ -28,7 +27,7 @@ from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Persistent
-from tests.core.explain.moments import first, moments, outdated_candidate
+from tests.core.explain.moments import decision_line, first, moments, outdated_candidate
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
 

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
-from raftviz.core.explain.decisions.decision_steps import decision_at, decision_line
+from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.sim.decisions.decision import READ
@@ -17,7 +17,7 @@ from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.panels.selection.cluster_model import inspect_cluster
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.explain.chronicle_lines import lines
-from tests.core.explain.moments import first, moments
+from tests.core.explain.moments import decision_line, first, moments
 from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import board, sentence
 from tests.core.sim.worlds import do, flights, led_by, run

@@ -77,8 +77,6 @@ class StagePoint:
     subject: SentenceSubject
     explained: Moment | None = None
     """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
-    is_wave: bool = False
-    """Whether each of its sentences tells another change, so that none of them should be cut off."""
     has_several_actors: bool = False
     """Whether it tells a wave in which several servers act."""
     wave: Wave | None = None
@@ -137,7 +135,7 @@ def _told_wave(
     subject = SentenceSubject(
         explained.count - 1, (*actors,), named, named_indexes=frozenset(indexes)
     )
-    return StagePoint(told, subject, explained, is_wave=True)
+    return StagePoint(told, subject, explained)
 
 
 def argument_point(argument: Argument, moment: Moment) -> StagePoint:

@@ -118,19 +118,18 @@ def decision_at(moment: Moment) -> Decision | None:
     return Decision(tuple(_without_repeats(steps)), result, check, outcome, is_safe)
 
 
-def decision_line(moment: Moment) -> str:
-    """Return the check that decided the last event, or "". Heartbeats have a line only with a bug.
+def notable_decision(moment: Moment) -> Decision | None:
+    """Return the decision in the last event, or None. Heartbeats have one only with a bug.
 
     Most events are heartbeats, so this function is fast enough for all events of a run.
     """
     record = moment.last
     if record is None or record.part <= 0:
-        return ""
+        return None
     because = record.because
     if len(because) == 1 and because[0].reason.id in HEARTBEAT_IDS and not moment.variants:
-        return ""
-    decision = decision_at(moment)
-    return "" if decision is None else decision.line
+        return None
+    return decision_at(moment)
 
 
 def decider_prefix(server: int, phrase: Phrase, naming: Naming, *, has_several_actors: bool) -> str:

@@ -36,6 +36,7 @@ from raftviz.ui.panels.history.rows import (
     explained_event,
     line_of,
     wave_rows,
+    with_omitted,
 )
 from raftviz.ui.stage.caption.widget import Caption
 
@@ -61,6 +62,7 @@ class HistoryView(View):
         self._rows: list[Row] = []
         """The rows without an explanation. They include a line for the caption."""
         self._marked_point: StagePoint | None = None
+        self._omitted: list[str] = []
         self._told_count = 0
         """The last line among this number of events is marked."""
         self._is_seen = False
@@ -102,6 +104,7 @@ class HistoryView(View):
         self._controller.selection_changed.connect(self._share_column)
         self._controller.explained_moment_changed.connect(self._explain_rule)
         self._caption.point_shown.connect(self._follow_caption)
+        self._caption.omitted_changed.connect(self._follow_caption)
         context.arrangement.changed.connect(self._show_heading)
         context.arrangement.changed.connect(self._follow_step)
         self._follow_step()
@@ -205,7 +208,7 @@ class HistoryView(View):
         return self._caption.point if session.tells_news and not session.playback.playing else None
 
     def _mark_caption(self, session: Session) -> None:
-        self._marked_point = self._point_to_mark(session)
+        self._marked_point, self._omitted = self._point_to_mark(session), self._caption.omitted
         self._rows, self._told_count = self._model.marked_rows(session, self._marked_point)
 
     def _show_rows(self) -> None:
@@ -224,6 +227,8 @@ class HistoryView(View):
             term = rows[max(at - 1, 0)].term if rows else 0
             events = wave_rows(wave, term) if wave and open_row >= 0 else []
             rows = [*rows[:at], *events, *self.explanation.rows(number, term), *rows[at:]]
+        elif self._marked_point and self._caption.text_without_room:
+            rows = with_omitted(rows, count - 1, self._omitted)
         self.empty.setVisible(not rows)
         self.list.setVisible(bool(rows))
         self.list.show_rows(rows, session.count, count, open_row)
@@ -251,8 +256,11 @@ class HistoryView(View):
     def _follow_caption(self) -> None:
         """Mark the event of the caption. A pause can change this event, although the time stays."""
         session = self._controller.session
-        has_other_point = self._point_to_mark(session) is not self._marked_point
-        if has_other_point and self._position == (session.branch, session.count):
+        point = self._point_to_mark(session)
+        is_new = point is not self._marked_point or (
+            point and self._omitted != self._caption.omitted
+        )
+        if is_new and self._position == (session.branch, session.count):
             self._mark_caption(session)
             self._show_rows()
 

@@ -21,7 +21,6 @@ from raftviz.core.session.waves import Wave, only_saves
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.system.wide_text import SENTENCE_END
 
 
 class Kind(Enum):
@@ -153,7 +152,7 @@ def with_news(rows: list[Row], point: StagePoint, wave: Wave | None) -> list[Row
     if any(row.is_line and row.number == number for row in rows):
         return rows
     at = bisect_right(rows, number, key=lambda row: row.number)
-    text = SENTENCE_END.split(headline.sentence)[0]
+    text = str(headline.phrase.items[0])
     if wave and wave.numbers[1:] and not headline.is_violation:
         text = shown_text(short_wave_text(wave), moment)
     news = Row(
@@ -167,13 +166,22 @@ def with_news(rows: list[Row], point: StagePoint, wave: Wave | None) -> list[Row
     return [*rows[:at], news, *rows[at:]]
 
 
+def with_omitted(rows: list[Row], number: int, sentences: list[str]) -> list[Row]:
+    """Add the sentences for which the caption has no room to the line of an event."""
+    if not sentences or (at := line_of(rows, number, None)) < 0:
+        return rows
+    row = rows[at]
+    note = " ".join((row.note, *(text for text in sentences if text not in row.text + row.note)))
+    return [*rows[:at], attrs.evolve(row, note=note.strip()), *rows[at + 1 :]]
+
+
 def wave_rows(wave: Wave, term: int) -> list[Row]:
     """Return a row for each event of a wave, if it has several. A disk write belongs to its cause."""
     rows = []
     for number in wave.numbers:
         moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
         if not (only_saves(record) and record.cause in wave.numbers):
-            text = SENTENCE_END.split(shown_text(event_headline(moment).phrase, moment))[0]
+            text = shown_text(event_headline(moment).phrase.items[0], moment)
             rows.append(
                 Row(Kind.WAVE_EVENT, text, number, PickedEvent(number), link="Why?", term=term)
             )

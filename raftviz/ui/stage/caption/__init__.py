@@ -1,1 +1,1 @@
-"""The caption: one sentence below the stage that says what matters now."""
+"""The caption: a headline and a quiet line below the stage, which say what matters now."""

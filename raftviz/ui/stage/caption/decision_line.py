@@ -1,8 +1,8 @@
-"""The line below the sentence, which shows the check that decided, with its values."""
+"""The beginning of the quiet line, which shows the check that decided, with its values."""
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent
-from PySide6.QtWidgets import QLabel, QLayout, QSizePolicy, QWidget
+from PySide6.QtGui import QFont, QPainter, QPaintEvent
+from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.core.explain.decisions.decision_steps import ARROW, Decision
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -51,22 +51,15 @@ class DecisionLine(QWidget):
         self.prefix = ""
         """Names the deciding server, if the sentence above begins with another one."""
         self._labels = [_Part() for _ in range(3)]
-        row = row_layout(self, *self._labels, None, margins=0, spacing=0)
-        row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
-        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        row_layout(self, *self._labels, margins=0, spacing=0)
 
     @property
     def text(self) -> str:
         """The text that the line shows."""
         return "" if self.isHidden() else "".join(label.text() for label in self._labels)
 
-    def show_decision(
-        self, decision: Decision | None, usual: QFont, width: int, below: int = 0
-    ) -> None:
-        """Show the check that decided. If there is none, or the line is wider than ``width``, hide the line.
-
-        ``below`` is the empty space below the text, in pixels.
-        """
+    def show_decision(self, decision: Decision | None, usual: QFont, width: int) -> None:
+        """Show the check that decided. If there is none, or it is wider than ``width``, hide the line."""
         if decision is None or (check := decision.check) is None:
             self.hide()
             return
@@ -77,6 +70,5 @@ class DecisionLine(QWidget):
             label.setFont(changed_font(usual, 1, bold=is_bold))
             set_plain(label, text)
             label.setVisible(bool(text))
-        self.setContentsMargins(0, 0, 0, below)
-        self.setFixedHeight(QFontMetrics(usual, self).height() + below)
-        self.setVisible(sum(label.sizeHint().width() for label in self._labels) <= width)
+        self.setFixedSize(self.sizeHint())
+        self.setVisible(self.width() <= width)

@@ -1,16 +1,17 @@
-"""The caption below the stage, which explains the last event in one sentence.
+"""The caption below the stage, which explains the last event in a headline and a quiet line.
 
-Its second line shows the check that has decided, or for a few seconds a hint. The caption also names
-the section of the Raft paper that describes this behavior.
+The quiet line has the check that has decided and the other sentences, or for a few seconds a hint.
+The caption also names the section of the Raft paper that describes this behavior.
 """
 
 from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
-from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
+from PySide6.QtWidgets import QFrame, QLabel
 
 from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.explain.events.outcomes import explained_count, protection_note, silence
+from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
 from raftviz.core.session.news import age_us
@@ -18,6 +19,7 @@ from raftviz.core.session.steps import last_step
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.raft.reasons import Explanation, cited_sections
+from raftviz.raft.sentences import NOTHING_SAID, as_phrase, split_reason
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.wide_text import SENTENCE_END
 from raftviz.ui.base.qt.accessibility import ANNOUNCED
@@ -33,98 +35,31 @@ from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.caption.decision_line import DecisionLine
 
 _SCALE = 1.3
-"""The text size of the sentence, as a factor of the normal text size in the window."""
-
-_STEPS_SCALE = 0.77
-"""The text size of the steps, as a factor of the size of the sentence."""
-
-_LINES = 2.5
-"""The height of the texts, in lines of the sentence."""
+"""The text size of the headline, as a factor of the size of the quiet line."""
 
 _LEAST_HEIGHT = 64
 """The height in pixels at the normal text size."""
 
-_SIDE, _TOP, _GAP = 16, 4, 14
-"""The space in pixels beside the texts, above and below them, and before “Why?”."""
+_SIDE, _TOP, _GAP = 16, 3, 14
+"""The space in pixels beside the texts, above them, and between them."""
 
 _SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
-"""The text sizes to try if a sentence does not fit, and must not be cut off. 1 is the usual size."""
+"""The text sizes to try for the words of an author, which should not be cut off. 1 is the usual size."""
 
 
-class _Sentence(GlossaryLabel):
-    """A label that shortens a sentence if it fits in none of the text sizes ``factors``."""
+def _height(label: QLabel, text: str, width: int) -> int:
+    box = QRect(0, 0, max(width, 1), 10_000)
+    return label.fontMetrics().boundingRect(box, Qt.TextFlag.TextWordWrap, text).height()
 
-    factors: tuple[float, ...] = (1.0,)
-    shown_text = ""
-    _text = ""
-    _factor = 1.0
-    """The current text size. 1 is the usual size."""
-    _is_fitting = False
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.setWordWrap(True)
-        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
-        font = changed_font(self.font(), _SCALE)
-        font.setWeight(QFont.Weight.DemiBold)
-        self.setFont(font)
-
-    def usual_font(self) -> QFont:
-        """Return the font that the label uses if the sentence fits."""
-        return changed_font(self.font(), 1 / self._factor)
-
-    def show_text(self, text: str) -> None:
-        """Show a text. If it does not fit, even in the smallest size, shorten the text."""
-        self._text = text
-        self._fit()
-
-    def _fit(self) -> None:
-        text, usual = self._text, self.usual_font()
-        fitting = (
-            factor for factor in self.factors if self._fits(text, changed_font(usual, factor))
-        )
-        factor = next(fitting, self.factors[-1])
-        font = changed_font(usual, factor)
-        if factor != self._factor:
-            self._is_fitting, self._factor = True, factor
-            self.setFont(font)
-            self._is_fitting = False
-        self.shown_text = shortened_to_fit(text, lambda start: self._fits(start, font), " …")
-        self.say(self.shown_text)
-
-    def _fits(self, text: str, font: QFont) -> bool:
-        return self._height(text, font, self.width()) <= self.height()
-
-    def _height(self, text: str, font: QFont, width: int) -> int:
-        box = QRect(0, 0, width, 10_000)
-        return QFontMetrics(font, self).boundingRect(box, Qt.TextFlag.TextWordWrap, text).height()
-
-    def height_in(self, text: str, width: int, room: int) -> int | None:
-        """Return the height of a text in the largest size that fits into ``room``, or None."""
-        usual = self.usual_font()
-        heights = (
-            self._height(text, changed_font(usual, factor), width) for factor in self.factors
-        )
-        return next((height for height in heights if height <= room), None)
-
-    @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Choose a text size that fits into the label's new size."""
-        super().resizeEvent(event)
-        self._fit()
-
-    @guarded
-    def changeEvent(self, event: QEvent) -> None:
-        """If the user has changed the text size, check again which size fits."""
-        super().changeEvent(event)
-        if event.type() == QEvent.Type.FontChange and not self._is_fitting:
-            self._fit()
+def _fits(label: QLabel, text: str, box: QRect) -> bool:
+    return box.isValid() and _height(label, text, box.width()) <= box.height()
 
 
 class Caption(QFrame):
-    """Shows one sentence about the last event. The text is red if the event violated a property.
+    """Tells the last event. The text is red if the event violated a property.
 
-    A click or Enter opens the full explanation. A click on the steps below the sentence opens all steps.
+    A click or Enter opens the full explanation. A click on the steps below the headline opens all steps.
     """
 
     asked = Signal(bool)
@@ -136,31 +71,38 @@ class Caption(QFrame):
     """Emitted with the ``StagePoint`` whose sentence the caption shows."""
     steps_wanted = Signal()
     """Emitted when the user clicks the steps."""
+    omitted_changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
         self.point: StagePoint | None = None
+        self.omitted: list[str] = []
+        """The sentences for which the caption has no room."""
         self._decision: Decision | None = None
         self._told: Moment | None = None
         self._has_caption, self._has_reason = False, True
-        self._event_text = self._silence = self._section = ""
+        self.sentence = ""
+        """The whole text about the event, even if the caption has shortened it."""
+        self._lines = NOTHING_SAID, NOTHING_SAID
+        self._silence = self._section = ""
         self._is_on_slide = False
-        """Whether numbers stay in the line of their words, and a long text loses only whole sentences."""
+        self._arranged_font: QFont | None = None
         self.setObjectName("caption")
         self.setAccessibleName("Why")
         self.setProperty(ANNOUNCED, "true")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
-        self._sentence = _Sentence()
-        self._sentence.word_wanted.connect(self.word_wanted)
+        self.headline, self.rest = GlossaryLabel(), GlossaryLabel()
+        for words in (self.headline, self.rest):
+            words.setWordWrap(True)
+            words.word_wanted.connect(self.word_wanted)
         self._why = text_label("Why?", tone="accent", wraps=False)
         self.steps = DecisionLine()
         self.steps.setToolTip("Show the rule and all steps of this decision")
         self.hint = text_label(tone="accent")
-        self.hint.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        for part in (self.headline, self.rest, self.steps, self.hint):
+            part.setParent(self)
         self.hint.hide()
-        lines = (self._sentence, 1), self.steps, self.hint
-        texts = column_layout(None, *lines, margins=0, spacing=0)
         self.age = text_label(tone="muted", wraps=False)
         """Says how old the event is. Its width is fixed, so that the sentence never wraps again for it."""
         # Without a fixed name, the label would send an event to screen readers in each frame.
@@ -169,17 +111,23 @@ class Caption(QFrame):
             label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self._links = column_layout(None, None, self._why, self.age, None, margins=0, spacing=0)
         self._links.setAlignment(self.age, Qt.AlignmentFlag.AlignRight)
-        row_layout(self, (texts, 1), self._links, margins=(_SIDE, _TOP, _SIDE, _TOP), spacing=_GAP)
-        self.steps.hide()
+        row_layout(self, None, self._links, margins=(_SIDE, _TOP, _SIDE, _TOP))
         self._fit()
         self._mark(is_violation=False)
 
+    def headline_font(self, factor: float = 1.0) -> QFont:
+        """Return the font of the headline, with a factor for its size."""
+        font = changed_font(self.rest.font(), _SCALE * factor)
+        font.setWeight(QFont.Weight.DemiBold)
+        return font
+
     def _fit(self) -> None:
-        """Reserve room for the sentence and the steps, so that the stage above keeps its size."""
-        metrics = QFontMetrics(self._sentence.usual_font(), self)
-        self.setFixedHeight(max(_LEAST_HEIGHT, round(metrics.lineSpacing() * _LINES) + 2 * _TOP))
+        """Reserve two lines for the headline and a quiet one, so that the stage above keeps its size."""
+        headline = QFontMetrics(self.headline_font(), self).size(0, "two\nlines").height()
+        needed = headline + self.rest.fontMetrics().size(0, "one line").height() + _TOP
+        self.setFixedHeight(max(_LEAST_HEIGHT, needed))
         size = self.age.fontMetrics().size(0, "0000 ms ago")
-        if size != self.age.minimumSize():
+        if size != self.age.minimumSize() or self.rest.font() != self._arranged_font:
             self.age.setFixedSize(size)
             self.age.setIndent(0)  # This makes the label forget the size hint of its former size.
             self._arrange()
@@ -189,20 +137,19 @@ class Caption(QFrame):
         self._why.hide()
 
     def set_on_slide(self, *, on_slide: bool) -> None:
-        """Set whether the caption has only its sentence, without the line above it, steps and “Why?”."""
+        """Set whether the caption has only its sentences, without the line above it, steps and “Why?”."""
         if on_slide != self._is_on_slide:
             self._is_on_slide = on_slide
             set_style_property(self, "plain", on_slide)
             self._name_section(self._section)
-            self._say(self._event_text)
+            self._say()
 
     def enlarge(self, times: float) -> None:
         """Multiply the text size by a factor."""
         # Read all fonts first, because a label can inherit the font of the caption.
         fonts = [(widget, widget.font()) for widget in (self, *self.findChildren(QLabel))]
         for widget, font in fonts:
-            # The sentence has its own font, which it may have fitted to the caption meanwhile.
-            widget.setFont(changed_font(widget.font() if widget is self._sentence else font, times))
+            widget.setFont(changed_font(font, times))
         self._fit()
         self._name_section(self._section)
         self._arrange()
@@ -239,27 +186,19 @@ class Caption(QFrame):
             )
         if self._has_caption:
             self._silence = ""
-        self._say(told.sentence)
+        self.sentence, self._lines = told.sentence, told.lines
         self._told = moment if told.sentence else None
+        self._say()
         self.point_shown.emit(point)
-
-    @property
-    def sentence(self) -> str:
-        """The whole sentence about the event, even if the caption has shortened it."""
-        return self._event_text
-
-    @property
-    def _whole_text(self) -> str:
-        return f"{self._event_text} {self._silence}".rstrip()
 
     @property
     def text_without_room(self) -> str:
         """The whole text about the event if the caption shows only its beginning. Otherwise, an empty text."""
-        is_cut = self.isVisible() and self._told and self._sentence.shown_text != self._whole_text
-        return self._whole_text if is_cut else ""
+        is_cut = self.isVisible() and self._told and self.omitted
+        return f"{self.sentence} {self._silence}".rstrip() if is_cut else ""
 
     def show_hint(self, text: str) -> None:
-        """Show a hint instead of the steps. An empty text removes the hint."""
+        """Show a hint instead of the quiet line. An empty text removes the hint."""
         self.hint.setText(text)
         self.hint.setVisible(bool(text))
         self._arrange()
@@ -289,49 +228,101 @@ class Caption(QFrame):
             silent = silence(moment) or protection_note(moment) or waiting_note(moment)
         if silent != self._silence:
             self._silence = silent
-            self._say(self._event_text)
+            self._say()
 
-    def _say(self, text: str) -> None:
-        self._event_text = text
+    def _say(self) -> None:
         steps = self._decision.line if self._decision is not None and not self._is_on_slide else ""
-        set_spoken_description(self, " ".join(filter(None, (text, self._silence, steps))))
+        set_spoken_description(self, " ".join(filter(None, (self.sentence, self._silence, steps))))
         self._arrange()
 
     def _arrange(self) -> None:
-        """Show the sentence and the steps. If there is no room for both, show only the sentence."""
-        text = self._whole_text
-        offers_rest = self._why.text() and not (self._why.isHidden() or self._has_caption)
-        self._sentence.factors = (1.0,) if offers_rest else _SMALLER
-        font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
-        area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
+        """Place the headline, and below it the hint or as much of the quiet line as fits."""
+        self._arranged_font = self.rest.font()
         # A teacher's sentence has no age, and needs the whole width.
         self.age.setHidden(self._is_on_slide and self._has_caption)
         self._links.invalidate()
-        width = area.width() - _GAP - self._links.sizeHint().width()
-        room = area.height() - QFontMetrics(font, self).height()
-        is_wave = self.point is not None and self.point.is_wave
-        if is_wave and self._sentence.height_in(text, width, area.height()) is None:
-            self._sentence.factors = _SMALLER
-        if self._is_on_slide:
-            text = unbroken(text)
-        if self._is_on_slide or offers_rest:
-            ends = [end.start() for end in SENTENCE_END.finditer(text)]
-            while ends and self._sentence.height_in(text, width, area.height()) is None:
-                text = text[: ends.pop()] + (" …" if offers_rest else "")
-        has_steps = self._decision is not None and not self._is_on_slide and self.hint.isHidden()
-        if not self.hint.isHidden():
-            box, wraps = QRect(0, 0, width, room), Qt.TextFlag.TextWordWrap
-            hint = self.hint.fontMetrics().boundingRect(box, wraps, self.hint.text())
-            self.hint.setFixedHeight(min(hint.height() + _TOP, room))
-        needed = self._sentence.height_in(text, width, room) if has_steps else None
-        if needed is None:
-            self.steps.hide()
-        else:
-            self.steps.show_decision(self._decision, font, width, below=(room - needed) // 3)
         # Pictures are taken without an event loop, which would apply the layout.
         if (layout := self.layout()) is not None:
             layout.activate()
-        self._sentence.show_text(text)
+        right = _SIDE + _GAP + self._links.sizeHint().width()
+        area = self.rect().adjusted(_SIDE, _TOP, -right, 0)
+        first, *others = self._sentences(area.width())
+        is_whole = self._place_headline(first, area)
+        area.setTop(self.headline.geometry().bottom() + 1)
+        self.hint.setGeometry(area)
+        count = self._place_quiet_line(others, area if self.hint.isHidden() else QRect())
+        parts = [
+            part
+            for part in (self.headline, self.steps, self.rest, self.hint)
+            if not part.isHidden()
+        ]
+        spare = area.bottom() - max(part.geometry().bottom() for part in parts)
+        for part in parts:
+            part.move(part.x(), part.y() + spare // 2)
+        omitted = others[count:] if is_whole else [first, *others[count:]]
+        if omitted != self.omitted:
+            self.omitted = omitted
+            self.omitted_changed.emit()
+
+    def _sentences(self, width: int) -> list[str]:
+        """Return the headline and the other sentences. The headline keeps its reason if both fit into one line."""
+        (first, others), reason = self._lines, NOTHING_SAID
+        if QFontMetrics(self.headline_font(), self).horizontalAdvance(str(first)) > width:
+            first, reason = split_reason(first)
+        texts = as_sentence(reason), *others.items, self._silence
+        return [str(first), *(str(text) for text in texts if text)]
+
+    def _place_headline(self, first: str, area: QRect) -> bool:
+        """Show the headline at the top of an area, and return whether it is whole."""
+        label = self.headline
+        text = whole = unbroken(first) if self._is_on_slide else first
+        if not self.hint.isHidden():
+            hint = _height(self.hint, self.hint.text(), area.width())
+            area = area.adjusted(0, 0, 0, -min(hint, 2 * self.hint.fontMetrics().height()))
+        is_by_author = self._has_caption and self.point and self.point.phrase == as_phrase(first)
+        for factor in _SMALLER if is_by_author else (1.0,):
+            label.setFont(self.headline_font(factor))
+            if _fits(label, text, area):
+                break
+        ends = [end.start() for end in SENTENCE_END.finditer(text)] if is_by_author else []
+        while ends and self._is_on_slide and not _fits(label, text, area):
+            text = text[: ends.pop()]
+        label.say(shortened_to_fit(text, lambda start: _fits(label, start, area), " …"))
+        label.setGeometry(
+            area.x(), area.y(), area.width(), _height(label, label.words, area.width())
+        )
+        return label.words == whole
+
+    def _place_quiet_line(self, sentences: list[str], area: QRect) -> int:
+        """Show the steps, and whole sentences below or beside them. Return the number of these sentences."""
+        steps, point = self.steps, self.point
+        steps.show_decision(
+            None if self._is_on_slide else self._decision, self.rest.font(), area.width()
+        )
+        steps.move(area.topLeft())
+        boxes = [
+            area.adjusted(0, steps.height(), 0, 0),
+            area.adjusted(steps.width() + _GAP, 0, 0, 0),
+        ]
+        if steps.isHidden():
+            boxes = [area]
+        elif point and (not point.wave or point.headline.violation or point.headline.argument):
+            boxes.append(area)  # An explanation is more important than the steps.
+        offers_rest = self._why.text() and not (self._why.isHidden() or self._has_caption)
+        for count in range(len(sentences), 0, -1):
+            text = " ".join(sentences[:count]) + (" …" if offers_rest and sentences[count:] else "")
+            text = unbroken(text) if self._is_on_slide else text
+            if box := next((box for box in boxes if _fits(self.rest, text, box)), None):
+                steps.setHidden(box is area)
+                self.rest.say(text)
+                self.rest.setGeometry(
+                    box.x(), box.y(), box.width(), _height(self.rest, text, box.width())
+                )
+                self.rest.show()
+                return count
+        self.rest.say("")
+        self.rest.hide()
+        return 0
 
     def _mark(self, *, is_violation: bool) -> None:
         if self.property("broken") == is_violation:
@@ -344,15 +335,16 @@ class Caption(QFrame):
         )
         self.setToolTip(f"{what}   {key}")
         set_style_property(self, "broken", is_violation)
-        set_style_property(self._sentence, "harm", is_violation)
+        for label in (self.headline, self.rest):
+            set_style_property(label, "harm", is_violation)
 
     @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Open the explanation after a click."""
         inside = self.rect().contains(event.position().toPoint())
-        if event.button() is not Qt.MouseButton.LeftButton or not inside or self._sentence.over:
+        if event.button() is not Qt.MouseButton.LeftButton or not inside:
             return
-        if not self._has_reason:
+        if not self._has_reason or self.headline.over or self.rest.over:
             return
         if self.steps.isVisible() and self.steps.geometry().contains(event.position().toPoint()):
             self.steps_wanted.emit()

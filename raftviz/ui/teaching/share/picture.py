@@ -11,6 +11,8 @@ from PySide6.QtCore import QBuffer, QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPainter
 from PySide6.QtSvg import QSvgGenerator
 
+from raftviz.core.explain.events.outcomes import Headline
+from raftviz.raft.sentences import Text
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
 from raftviz.ui.base.qt.image_file import png_bytes
@@ -24,9 +26,9 @@ PICTURE_SIZE = (900, 500)
 """The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
 
 _MARGIN, _SIDE = 6, 16
-_SENTENCE_PX, _SMALLEST_PX = 18, 13
+_HEADLINE_PX, _QUIET_PX = 18, 14
 _BAND = 60
-"""The height below the stage: two lines of the largest text, or three of the smallest."""
+"""The height below the stage: a headline and a quiet line. Only longer texts get more."""
 _CENTERED = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignHCenter
 _SHARPNESS, _MOST_PIXELS = 2, 8_000
 """An image has this many pixels for each pixel of its layout, unless a side would exceed the maximum."""
@@ -68,38 +70,38 @@ class PicturePainter:
     def paint(self, painter: QPainter, page: PicturePage, area: QRect) -> None:
         """Paint an area of a page. Its top left corner is at the origin of the painter."""
         width, height = self.size
-        fitted = [self.fit_sentence(side.sentence) for side in page]
-        top = height - max(band for _, band in fitted)
+        captions = [self.caption(side.phrase) for side in page]
+        needed = _MARGIN + max(sum(high for _, _, high in caption) for caption in captions)
+        top = height - min(max(round(_BAND * self.theme.text_scale), needed), height // 2)
         painter.save()
         painter.translate(-area.topLeft())
         painter.fillRect(area, QColor(self.theme.surface))
-        for side, (font, _) in zip(page, fitted, strict=True):
+        for side, caption in zip(page, captions, strict=True):
             areas = stage_layout(
                 (width, top), self.theme.text_scale, has_ring=not side.is_logs_only
             )
             frame = still_frame(side.moment, side.violations, side.subject)
             paint_stage(painter, frame, areas, self.theme)
-            painter.setFont(font)
             painter.setPen(QColor(self.theme.broken if side.is_violation else self.theme.text))
             box = QRectF(_SIDE, top + _MARGIN, width - 2 * _SIDE, height - top)
-            painter.drawText(box, _CENTERED | Qt.TextFlag.TextDontClip, side.sentence)
+            for text, font, high in caption:
+                painter.setFont(font)
+                painter.drawText(box, _CENTERED | Qt.TextFlag.TextDontClip, text)
+                box.translate(0, high)
             painter.translate(width, 0)
         painter.restore()
 
-    def fit_sentence(self, sentence: str) -> tuple[QFont, int]:
-        """Return the font of a sentence, and the height below the stage. Only a very long one needs more."""
-        font, scale = QFont(), self.theme.text_scale
-        font.setBold(True)
-        band, box = round(_BAND * scale), QRectF(0, 0, self.size[0] - 2 * _SIDE, 0)
-        needed = band
-        for pixels in range(round(_SENTENCE_PX * scale), round(_SMALLEST_PX * scale) - 1, -1):
-            font.setPixelSize(pixels)
-            needed = (
-                ceil(QFontMetricsF(font).boundingRect(box, _CENTERED, sentence).height()) + _MARGIN
-            )
-            if needed <= band:
-                break
-        return font, min(max(band, needed), self.size[1] // 2)
+    def caption(self, phrase: Text) -> list[tuple[str, QFont, int]]:
+        """Return the headline and the quiet line, each with its font and its height."""
+        lines, box = [], QRectF(0, 0, self.size[0] - 2 * _SIDE, 0)
+        for line, pixels in zip(Headline(phrase, "").lines, (_HEADLINE_PX, _QUIET_PX), strict=True):
+            if text := str(line):
+                font = QFont()
+                font.setBold(pixels == _HEADLINE_PX)
+                font.setPixelSize(round(pixels * self.theme.text_scale))
+                height = QFontMetricsF(font).boundingRect(box, _CENTERED, text).height()
+                lines.append((text, font, ceil(height)))
+        return lines
 
 
 @attrs.define

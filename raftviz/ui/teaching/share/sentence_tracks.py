@@ -6,7 +6,13 @@ import attrs
 
 from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.captions.point import StagePoint, point_at
-from raftviz.core.explain.decisions.decision_steps import decider_prefix, decision_at, decision_line
+from raftviz.core.explain.decisions.decision_steps import (
+    ARROW,
+    Decision,
+    decider_prefix,
+    decision_at,
+    notable_decision,
+)
 from raftviz.core.explain.events.outcomes import (
     Headline,
     milestone_headline,
@@ -44,8 +50,8 @@ _MOST_LINES = 1_000
 _REPEATED = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id, ALREADY_DURABLE.id})
 """The ids of frequent reasons whose sentences name no entry."""
 
-_Texts = tuple[int, int, int, int, int]
-"""How notable an event is, and the numbers of its sentence, section, details and steps."""
+_Texts = tuple[int, ...]
+"""How notable an event is, and the numbers of its headline, other sentences, section, details, check and outcome."""
 
 
 class SentenceTracks:
@@ -75,8 +81,8 @@ class SentenceTracks:
         """The point of the wave up to the last noted moment, if its event belongs to one."""
         self._points: dict[int, StagePoint | None] = {}
         """The result of ``WaveTracks.note`` for each prepared count that tells waves."""
-        self._wave_steps: dict[int, str] = {}
-        """The lines below the prepared waves, by the counts of their main events."""
+        self._wave_steps: dict[int, Decision | None] = {}
+        """The decisions of the prepared waves, by the counts of their main events."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
@@ -119,11 +125,8 @@ class SentenceTracks:
             for count, point in self._points.items()
             if point and (main := point.explained) and self._wave_has_steps(count, main)
         }
-        # ``decision_line`` omits heartbeats, but in a wave they are news.
-        decisions = {count: decision_at(main) for count, main in mains.items()}
-        self._wave_steps = {
-            count: found.line if found else "" for count, found in decisions.items()
-        }
+        # ``notable_decision`` omits heartbeats, but in a wave they are news.
+        self._wave_steps = {count: decision_at(main) for count, main in mains.items()}
 
     def _wave_has_steps(self, count: int, main: Moment) -> bool:
         is_first = count == self._stretch.start.count
@@ -182,16 +185,16 @@ class SentenceTracks:
     def rest(self, point: StagePoint) -> dict[str, object]:
         """Return the event that a resting point tells, and its texts."""
         told, explained = point.headline, point.explained
-        sentence, empty = self._texts.number(told.sentence), self._texts.number("")
+        lines = [self._texts.number(str(line)) for line in told.lines]
         if explained is None:
-            return {"told": 0, "texts": (Notability.ROUTINE, sentence, empty, empty, empty)}
-        _, (level, _, section, details, steps) = self._about(
+            return {"told": 0, "texts": (Notability.ROUTINE, *lines, 0, 0, 0, 0)}
+        _, (level, _, _, section, details, check, _) = self._about(
             explained, [told.violation] if told.violation else [], has_steps=True
         )
-        steps = steps and self._steps(explained, told, point)
+        steps = self._steps(explained, told, point) if check else (0, 0)
         return {
             "told": max(0, explained.count - self._stretch.start.count),
-            "texts": (level, sentence, section, details, steps),
+            "texts": (level, *lines, section, details, *steps),
         }
 
     def _is_repeated(self, moment: Moment, last: Record, *, is_idle: bool) -> bool:
@@ -229,7 +232,7 @@ class SentenceTracks:
             self._repeated[key] = self._about(moment, (), has_steps=False)
         told, texts = self._repeated[key]
         if self._has_all_steps and moment.secrecy.shows_terms:
-            texts = (*texts[:4], self._steps(moment, told))
+            texts = (*texts[:-2], *self._steps(moment, told))
         return told, texts
 
     def _about_wave(self, wave: StagePoint, moment: Moment) -> tuple[Headline, _Texts]:
@@ -258,23 +261,25 @@ class SentenceTracks:
         level = notability(last) if last else Notability.ROUTINE
         return told, (
             Notability.VIOLATION if told.is_violation else level,
-            number(told.sentence),
+            *(number(str(line)) for line in told.lines),
             number(told.section),
             number(str(details)),
-            self._steps(moment, told, wave) if has_steps and last else 0,
+            *(self._steps(moment, told, wave) if has_steps and last else (0, 0)),
         )
 
-    def _steps(self, moment: Moment, told: Headline, point: StagePoint | None = None) -> int:
-        """Return the number of the line below a sentence."""
-        line = self._wave_steps.get(moment.count)
-        if line is None:
-            line = decision_line(moment)
-        if not line:
-            return 0
+    def _steps(
+        self, moment: Moment, told: Headline, point: StagePoint | None = None
+    ) -> tuple[int, int]:
+        """Return the numbers of the check that has decided, and of its outcome."""
+        is_known = moment.count in self._wave_steps
+        decision = self._wave_steps[moment.count] if is_known else notable_decision(moment)
+        if decision is None or (check := decision.check) is None:
+            return 0, 0
         server = moment.branch[moment.count - 1].part
         has_several = point is not None and point.has_several_actors
         prefix = decider_prefix(server, told.phrase, moment.naming, has_several_actors=has_several)
-        return self._texts.number(prefix + line)
+        outcome = decision.outcome and f" {ARROW}{decision.outcome}"
+        return self._texts.number(prefix + check.text), self._texts.number(outcome)
 
     def chronicle(self, secrecy: Secrecy) -> Iterator[ChronicleLine]:
         """Yield the lines of the chronicle that are about events of the page, with the headings of their terms."""

@@ -127,10 +127,23 @@ def test_the_steps_name_the_first_server_only_if_others_act(shared_window, serve
 def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
     person = shared_window.open(long_run())
     caption = person.window.caption
-    overwrite = next(row for row in rows(person) if "overwrote" in row.text)
+    overwrite = next(row for row in rows(person) if "deleted" in row.text)
     person.window.controller.show_event(overwrite.number)
     size = caption.size()
     caption.resize(240, size.height())
     caption.asked.emit(False)
     caption.resize(size)
     assert "were never" in explanation(person).label.text()
+
+
+def test_the_line_of_a_wave_has_the_sentences_without_room(shared_window):
+    person = shared_window.open(long_run())
+    caption = person.window.caption
+    number = next(row.number for row in rows(person) if "deleted" in row.text)
+    person.window.controller.show_event(number)
+    size = caption.size()
+    caption.resize(240, size.height())
+    omitted, row = caption.omitted, next(row for row in rows(person) if row.number == number)
+    caption.resize(size)
+    assert row.note
+    assert all(sentence in row.text + row.note for sentence in omitted)

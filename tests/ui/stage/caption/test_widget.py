@@ -5,14 +5,16 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.captions.point import event_point
+from raftviz.core.explain.captions.point import StagePoint, event_point
 from raftviz.core.explain.decisions.decision_steps import Decision, decision_at
-from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import Headline, moment_headline
+from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.reasons import FOLLOWER_COMMITS, REFUSE_VOTE_LOG_BEHIND
+from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.stage.caption.widget import Caption
 from tests.core.explain.moments import first, outdated_candidate
@@ -31,7 +33,7 @@ def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot
         Moment(seen.history, seen.branch, at + 1, seen.branch[at].time_us)
         for at in range(len(seen.branch))
     ]
-    sentences = [moment_headline(moment, []).sentence for moment in moments]
+    sentences = [str(moment_headline(moment, []).lines[0]) for moment in moments]
     longest = max(range(len(sentences)), key=lambda number: len(sentences[number]))
     band = Caption()
     qtbot.addWidget(band)
@@ -57,25 +59,52 @@ def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
     assert texts(band) == before
 
 
-def test_without_the_link_a_long_sentence_is_smaller_instead_of_shorter(qtbot: QtBot) -> None:
-    band = Caption()
-    band.hide_link()
-    qtbot.addWidget(band)
-    seen = world(until_ms=400)
-    band.show_point(event_point(Moment(seen.history, seen.branch, 0, 0), []))
+def band_with(qtbot: QtBot, text: Text) -> Caption:
+    qtbot.addWidget(band := Caption())
     band.resize(1_400, 80)
     band.show()
-    before = texts(band)
-    sentence = next(label for label in band.findChildren(QLabel) if label.text() == before[0])
-    usual_size = sentence.font().pointSizeF()
-    needed = sentence.fontMetrics().horizontalAdvance(sentence.text())
-    # Two lines have room for 90 % of the sentence at the usual text size.
-    band.resize(band.width() - sentence.width() + round(0.45 * needed), 80)
-    assert texts(band) == before
-    assert sentence.font().pointSizeF() < usual_size
+    band.show_point(StagePoint(Headline(text, ""), NO_SUBJECT))
+    return band
+
+
+def test_the_long_sentence_of_an_author_is_smaller_instead_of_shorter(qtbot: QtBot) -> None:
+    band = band_with(qtbot, text := "It is so. " * 15)
+    usual = band.headline.font()
+    for width in range(1_400, 100, -10):
+        band.resize(width, 80)
+        if band.headline.font() != usual:
+            break
+    assert band.headline.words == text
+    assert band.headline.font().pointSizeF() < usual.pointSizeF()
     band.resize(1_400, 80)
-    assert texts(band) == before
-    assert sentence.font().pointSizeF() == pytest.approx(usual_size)
+    assert band.headline.font() == usual
+
+
+def test_a_generated_sentence_never_shrinks(qtbot: QtBot) -> None:
+    band = band_with(qtbot, say("{words}.", words="word " * 100))
+    assert band.headline.font() == band.headline_font()
+
+
+def test_a_reason_without_room_in_the_headline_moves_to_the_quiet_line(qtbot: QtBot) -> None:
+    band = band_with(qtbot, say("S1 stepped down, <because> its term was stale."))
+    assert band.headline.words == band.sentence
+    band.resize(band.headline.fontMetrics().horizontalAdvance(band.sentence), 80)
+    assert (band.headline.words, band.rest.words) == ("S1 stepped down.", "Its term was stale.")
+
+
+MANY = [f"S{number} voted." for number in range(100)]
+
+
+def test_the_quiet_line_has_the_whole_sentences_that_fit(qtbot: QtBot) -> None:
+    band = band_with(qtbot, paragraph(*MANY))
+    count = len(MANY) - len(band.omitted)
+    assert 1 < count < len(MANY)
+    assert (band.headline.words, band.rest.words) == (MANY[0], " ".join(MANY[1:count]))
+    assert band.rect().contains(band.rest.geometry())
+
+
+def test_screen_readers_get_the_sentences_without_room(qtbot: QtBot) -> None:
+    assert band_with(qtbot, paragraph(*MANY)).accessibleDescription() == " ".join(MANY)
 
 
 def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:

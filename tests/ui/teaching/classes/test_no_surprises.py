@@ -18,7 +18,6 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
 from raftviz.ui.shell.stop_view import StopView
-from raftviz.ui.stage.caption.widget import _Sentence
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.ring import shapes
@@ -187,11 +186,11 @@ class TestSpotlightOnAFigure:
 
 @pytest.mark.usefixtures("one_screen")
 def test_the_caption_has_its_usual_size_after_a_talk(person: Person) -> None:
-    sentence = person.window.caption.findChild(_Sentence)
-    before = sentence.usual_font().pointSizeF()
+    caption = person.window.caption
+    before = caption.headline_font().pointSizeF()
     present(person, "figure-8", 0)
     press(person, "present")
-    assert sentence.usual_font().pointSizeF() == pytest.approx(before, abs=0.01)
+    assert caption.headline_font().pointSizeF() == pytest.approx(before, abs=0.01)
 
 
 def has_playback_to_skip(person: Person) -> bool:
@@ -311,7 +310,7 @@ class TestIncludedPlans:
     def test_a_text_that_is_too_long_loses_whole_sentences(self, person: Person) -> None:
         present(person, CLASS, 1).detours.begin()
         person.window.controller.show_caption("S1 copies an entry to S2. " * 40)
-        text = person.window.caption.findChild(_Sentence).text()
+        text = person.window.caption.headline.text()
         assert 0 < text.count("S1") == text.count("S2.") < 40
 
     @pytest.mark.parametrize("plan", PLANS)

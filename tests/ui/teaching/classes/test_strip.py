@@ -265,12 +265,12 @@ def test_the_caption_is_as_large_as_on_the_projector(person):
     press(person, "add-slide")
     strip = dialog_of(person)
     drawn(strip)
-    size = strip.findChild(Caption)._sentence.usual_font().pointSizeF()
+    size = strip.findChild(Caption).headline_font().pointSizeF()
     strip.submit()
     person.window.filing.let_go()
     press(person, "present")
     resize(person, 1280, 720)
-    assert size == pytest.approx(person.window.caption._sentence.usual_font().pointSizeF(), 0.01)
+    assert size == pytest.approx(person.window.caption.headline_font().pointSizeF(), 0.01)
 
 
 @pytest.mark.long

@@ -83,10 +83,11 @@ at 400ms
 """
 
 
-def caption_lines(caption) -> tuple[str, str]:
-    """Return the whole sentence of the window's caption, and the line below it."""
+def caption_lines(caption) -> tuple[str, str, str]:
+    """Return the headline of the window's caption, its steps and all other sentences."""
     line = caption._decision.line if caption._decision else ""
-    return caption._whole_text, line and caption.steps.prefix + line
+    first, others = caption.point.headline.lines
+    return str(first), line and caption.steps.prefix + line, f"{others} {caption._silence}".strip()
 
 
 def value_at(track, count: int):

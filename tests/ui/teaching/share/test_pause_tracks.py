@@ -44,5 +44,5 @@ def test_the_page_of_a_period_begins_with_the_newest_news(tmp_path):
     session = session_of(REPAIR)
     data = block_of(write_page(tmp_path / "end.html", whole(session, ms(275), ms(285))), "data")
     session.seek(ms(275))
-    sentence = data["texts"][data["slides"][0]["panes"][0]["events"][2][0]]
-    assert sentence == shown_point(session, session.told_moment).headline.sentence
+    lines = [data["texts"][track[0]] for track in data["slides"][0]["panes"][0]["events"][2:4]]
+    assert lines == [*map(str, shown_point(session, session.told_moment).headline.lines)]

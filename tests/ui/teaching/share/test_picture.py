@@ -14,6 +14,7 @@ from raftviz.cli.run_source import RunSource
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.settings import Settings
+from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.dialog import ExportDialog
@@ -90,12 +91,18 @@ def test_a_picture_of_the_logs_names_each_server_once() -> None:
 
 @pytest.mark.parametrize(("theme", "smallest"), [(LIGHT, 12), (PROJECTOR, 18)])
 def test_a_long_sentence_stays_readable(theme: Theme, smallest: int) -> None:
-    font, _ = PicturePainter(theme, (1000, 520)).fit_sentence("word " * 120)
+    ((_, font, _),) = PicturePainter(theme, (1000, 520)).caption("word " * 120)
     assert font.pixelSize() >= smallest
 
 
 def test_a_usual_sentence_leaves_most_room_to_the_stage() -> None:
-    assert PicturePainter(LIGHT, (1000, 520)).fit_sentence("word " * 40)[1] <= 70
+    lines = PicturePainter(LIGHT, (1000, 520)).caption(paragraph("word " * 14, "word " * 26))
+    assert sum(height for _, _, height in lines) <= 70
+
+
+def test_only_the_first_sentence_is_bold() -> None:
+    lines = PicturePainter(LIGHT, (1000, 520)).caption(paragraph("A.", "B.", "C."))
+    assert [(text, font.bold()) for text, font, _ in lines] == [("A.", True), ("B. C.", False)]
 
 
 def test_a_picture_shows_the_chosen_time() -> None:

@@ -7,7 +7,6 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.decisions.decision_steps import decision_line
 from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.units import ms
@@ -31,6 +30,7 @@ from raftviz.ui.teaching.share import log_tracks, sentence_tracks
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
+from tests.core.explain.moments import decision_line
 from tests.ui.teaching.share.pages import session_of, value_at, whole
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -279,7 +279,10 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
         for count, moment in enumerate(stretch.moments()):
             tracks.note(count, moment, (), lacks_leader=True)
         rows = table.rows
-        return [[rows[number] for number in column] for column in tracks.data["events"][2:]]
+        *others, checks, outcomes = (
+            [rows[number] for number in column] for column in tracks.data["events"][2:]
+        )
+        return [*others, [*map("".join, zip(checks, outcomes, strict=True))]]
 
     stretch = stretch_of(STEADY)
     *sentences, steps = texts()

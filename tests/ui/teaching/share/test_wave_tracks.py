@@ -66,10 +66,13 @@ def test_each_event_has_the_lines_and_the_outlined_servers_of_the_window(exporte
         point = shown_point(session, session.told_moment)
         caption.show_point(point)
         caption.show_silence(session.moment)
-        sentence, _, _, line = (texts[track[count]] for track in pane["events"][2:])
+        sentence, others, _, _, check, outcome = (
+            texts[track[count]] for track in pane["events"][2:]
+        )
         remark = texts[value_at(pane["silence"], count)]
-        first, second = caption_lines(caption)
-        assert f"{sentence} {remark}".strip() == first, count
+        first, second, rest = caption_lines(caption)
+        line = check + outcome
+        assert (sentence, f"{others} {remark}".strip()) == (first, rest), count
         # A page has no second line for a heartbeat without news.
         assert line == second or not (line or session.is_news(session.moment)), count
         outlined = [*point.subject.actors] if point.subject.is_outlined else []
