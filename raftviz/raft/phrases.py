@@ -265,6 +265,14 @@ def _plan_for_learners(values: Values) -> Text:
 
 
 @_phrase
+def _slow_learners(values: Values) -> Text:
+    # The reason records all learners. Only a caller that knows the leader's state can add ``slow``.
+    learners = values.naming.mentions(values.get("slow") or values["learners"])
+    is_exact = values.get("slow") or len(values["learners"]) == 1
+    return learners if is_exact else say("at least one of {learners}", learners=learners)
+
+
+@_phrase
 def _reads(values: Values) -> str:
     return counted(values["count"], "read request")
 

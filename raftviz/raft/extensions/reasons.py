@@ -18,7 +18,7 @@ LEAVE_CLUSTER = Reason(
 LEARNER_TOO_SLOW = Reason(
     "learner_too_slow",
     "dissertation §4.2.1",
-    "{me} canceled the change of the members, <because> {learners} received the log too slowly.",
+    "{me} canceled the change of the members, <because> {slow_learners} received the log too slowly.",
     rule="catch-up",
     notable=True,
 )

@@ -120,7 +120,7 @@ def outcome(record: Record, naming: Naming) -> Phrase:
 
 def own_reasons(record: Record) -> list[Explanation]:
     """Return the main reasons of an event whose sentences begin with a value, such as the server."""
-    return [because for because in _without_minor(record.because) if because.template[:1] == "{"]
+    return [because for because in _without_minor(record) if because.template[:1] == "{"]
 
 
 def is_minor(record: Record) -> bool:
@@ -128,7 +128,8 @@ def is_minor(record: Record) -> bool:
     return all(explanation.reason in MINOR_REASONS for explanation in record.because)
 
 
-def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
+def _without_minor(record: Record) -> tuple[Explanation, ...]:
+    because = titled_reasons(record)
     return (
         tuple([explanation for explanation in because if explanation.reason not in MINOR_REASONS])
         or because
@@ -401,7 +402,7 @@ def _main_reason(record: Record) -> Explanation:
     if len(record.because) == 1:
         return titled_reasons(record)[0]
     return min(
-        _without_minor(record.because),
+        _without_minor(record),
         key=lambda explanation: _RANK.get(explanation.reason, len(_RANK)),
     )
 

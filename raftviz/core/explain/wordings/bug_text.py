@@ -1,9 +1,14 @@
 """Describe the enabled bugs with their titles, because their names are made for files and commands."""
 
+from msgspec.structs import replace
+
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import elided
 
@@ -32,15 +37,28 @@ def _catalogue_words(name: str) -> tuple[str, str] | None:
 
 
 def titled_reasons(record: Record) -> tuple[Explanation, ...]:
-    """Return the reasons of an event. The record has the formula of a chosen change, and these have its words."""
-    if not (isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction)):
+    """Return the reasons of an event with what they do not record: a change's words, or the slow learners."""
+    values: dict[str, object]
+    if isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction):
+        listed = _catalogue_words(record.event.act.variant)
+        values = {"why": listed[0]} if listed else {}
+    elif canceled := record.find(LEARNER_TOO_SLOW):
+        values = {"slow": _slow_learners(record, canceled)}
+    else:
         return record.because
-    listed = _catalogue_words(record.event.act.variant)
-    title = {"why": listed[0]} if listed else {}
     return tuple(
-        Explanation(because.reason, {**because.values, **title}, because.naming)
-        for because in record.because
+        replace(because, values={**because.values, **values}) for because in record.because
     )
+
+
+def _slow_learners(record: Record, canceled: Explanation) -> frozenset[int]:
+    """Return the learners that had not finished their round, or none if a recording does not show this."""
+    host, learners = record.before, canceled.values["learners"]
+    role = host.server.role if isinstance(host, Host) and not host.unknown else None
+    if not (isinstance(role, Leader) and role.tasks.change and isinstance(learners, frozenset)):
+        return frozenset()
+    until = role.tasks.change.until
+    return learners & {server for server, index in role.match_index.items() if index < until}
 
 
 def short_titles(on: tuple[str, ...], longest: int) -> str:
