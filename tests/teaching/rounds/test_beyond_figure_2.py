@@ -110,7 +110,7 @@ def test_a_log_that_differs_from_its_own_past_is_not_compared_with_other_cards()
     session, me = session_of(drawn), drawn.decision.server
     session.dispatch(answering(drawn.decision, d.YES))
     session.seek(session.end_of(session.branch))
-    words = f"kept #{me.log.last_index}, replaced #{me.log.last_index - 1}"
+    words = f"#{me.log.last_index} follows another #{me.log.last_index - 1}"
     assert harm_at(session.moment, session.checker.violations).notes == ((me.id, words),)
 
 

@@ -10,6 +10,8 @@ from itertools import takewhile
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.findings.member_changes import committed_changes
 from raftviz.core.explain.findings.receipts import (
     Receipt,
@@ -46,7 +48,7 @@ from raftviz.core.properties.losses import (
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Noted
+from raftviz.core.sim.events import Delivered, Noted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.log import Entry
@@ -176,7 +178,8 @@ class _Conflict:
         """Mark a committed entry that a server has deleted or lost."""
         if self.actor is None or self.witness is None:
             return NO_HARM
-        return self._loss(self.witness, self.actor, "lost")
+        verb = "deleted" if ChangeKind.DELETION in kinds_of(self.record) else "lost"
+        return self._loss(self.witness, self.actor, verb)
 
     def different_commands(self) -> Harm:
         """Mark two entries that were executed at one index, and the values that differ."""
@@ -211,12 +214,10 @@ class _Conflict:
     def different_logs(self) -> Harm:
         """Mark the entries in which two logs differ, although they agree on an index and its term."""
         if entry_at(self.actor, self.index) != entry_at(self.witness, self.index):
-            return self._two_entries("stored")
+            return self._two_entries("appended")
         servers = sorted(self.violation.servers)
         others = self.violation.servers - {self.record.part}
-        words = f"same #{self.index}, different #{self.index - 1}"
-        if not others:  # The log differs from its own past, and not from another card.
-            words = f"kept #{self.index}, replaced #{self.index - 1}"
+        words = f"#{self.index} follows another #{self.index - 1}"
         # If a snapshot hides one of the different entries, mark the entry that follows it.
         hidden = [
             (server, self.index)
@@ -364,6 +365,8 @@ class _Conflict:
             earlier = next((it for it in tickets if it.result == wrong.result), None)
             if earlier is None and (cause := self._seat_too_many()):
                 return cause
+        elif wrong.entry and self._writes(wrong.entry) and not self._sender_lacked(earlier):
+            earlier = None  # The earlier command has its effect, so only this response is wrong.
         key = key_of_command(self.moment.history.settings.options.machine, wrong.command.text)
         write = earlier.entry if earlier else None
         if earlier and earlier.passenger:
@@ -385,6 +388,14 @@ class _Conflict:
             notes=tuple([(server, f"sent “{_short(wrong.text)}”") for server in violation.servers]),
             sentence=contradiction(wrong, earlier, self.moment.naming),
         )
+
+    def _sender_lacked(self, receipt: Receipt | None) -> bool:
+        """Return whether the server that sent the violating response lacked the entry of a receipt."""
+        event = self.record.event
+        if not (receipt and receipt.entry and isinstance(event, Delivered)):
+            return False
+        sender = self.moment.branch[event.flight.cause].after
+        return isinstance(sender, Host) and lacks(sender.server, receipt.entry)
 
     def _sellers(self, *tickets: Receipt) -> frozenset[int]:
         """Return for each ticket a server that has applied it, or none unless all tickets are applied."""
@@ -449,10 +460,18 @@ class _Conflict:
 
     def _lack(self, server: Server, verb: str, entry: Entry, receipts: Sequence[Receipt]) -> Phrase:
         """Say that a server lacks an entry, and which promise this breaks."""
-        promised = say("it was already confirmed" if receipts else "it was <committed>")
+        # If a late commit violates the property, the server has lacked the entry since the earlier event.
+        is_late = server is not self.actor
+        since = self.violation.earlier if is_late else self.violation.event
+        is_earlier = receipts and receipts[0].number < since
         if receipts and receipts[0].passenger:
-            is_earlier = receipts[0].number < self.violation.event
             promised = (promise if is_earlier else response_clause)(receipts[0], self.moment.naming)
+        elif is_earlier:
+            promised = say("it was already confirmed")
+        else:
+            promised = say(
+                "it was confirmed later" if receipts and is_late else "it was <committed>"
+            )
         return say(
             "{server} {verb} {entry}[, although {promised}].",
             server=self.mention(server.id),

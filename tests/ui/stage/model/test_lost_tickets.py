@@ -57,7 +57,7 @@ def test_a_deletion_after_the_commit_term_has_fallen_tears_the_ticket():
     moves += "; elect S3 with S4 S5; request book Cy to S3 from C3; copy S3 -> S4 S5"
     session = airline("no_log_check", f"{moves}; {LATE_COMMIT}; release AppendEntries S5 -> S2", 5)
     assert torn_passengers(session) == {"Ann"}
-    assert sentence(session) == "S2 lost Ann's booking, although Ann already had seat 1."
+    assert sentence(session) == "S2 deleted Ann's booking, although Ann already had seat 1."
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_a_server_that_deletes_only_a_repeat_keeps_the_booking():
     moves += "; copy S1 -> S2; release AppendEntries S1 -> S2"
     session = airline("unconditional_truncate", moves)
     assert not torn_passengers(session)
-    assert sentence(session) == "S2 lost entry 2, one of several entries with Ann's booking."
+    assert sentence(session) == "S2 deleted entry 2, one of several entries with Ann's booking."
 
 
 def test_a_repeat_at_the_same_index_keeps_the_ticket_whole():
