@@ -17,7 +17,9 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation
-from raftviz.raft.sentences import Text, say
+from raftviz.raft.sentences import Phrase, Text, say
+
+_ADDRESS_FIELDS = "me", "other", "leader", "voter", "holder", "server", "source", "target", "client"
 
 
 class ExplanationValues:
@@ -66,6 +68,17 @@ class CauseLookup:
     def naming(self) -> Naming:
         """The names of the servers and clients."""
         return self.past.history.naming_in(self.past.branch)
+
+    def say(self, template: str, /, **values: object) -> Phrase:
+        """Fill a template. As in the sentence of a reason, an address in a field such as ``{me}`` becomes a name."""
+        for field in _ADDRESS_FIELDS:
+            if isinstance(address := values.get(field), int):
+                values[field] = self.naming.mention(address)
+        return say(template, **values)
+
+    def cause(self, event: int, template: str, /, **values: object) -> Cause:
+        """Return an earlier event with the words that ``say`` returns."""
+        return Cause(event, self.say(template, **values))
 
     @property
     def position_after(self) -> int:
@@ -144,15 +157,7 @@ class CauseLookup:
             host = self.past.branch[fact[0]].after
             assert isinstance(host, Host)
             did = host.status_word if host.status is Status.CRASHED else "was paused"
-            yield Cause(
-                fact[0],
-                say(
-                    "{server}{title} {did}",
-                    server=self.naming.mention(server),
-                    title=title,
-                    did=did,
-                ),
-            )
+            yield self.cause(fact[0], "{server}{title} {did}", server=server, title=title, did=did)
 
     def index_reached_at(self, mark: str, server: int, index: int, before: int) -> int:
         """Return the event in which a server committed or applied the entry with this index.
@@ -200,15 +205,13 @@ class CauseLookup:
         ``event`` is -1.
         """
         if event < 0:
-            return say(
+            return self.say(
                 "{server} has had {index:entry} since the start of the simulation",
-                server=self.naming.mention(server),
+                server=server,
                 index=index,
             )
-        return say(
-            "{server} appended {entry}",
-            server=self.naming.mention(server),
-            entry=self.entry_words(event, index),
+        return self.say(
+            "{server} appended {entry}", server=server, entry=self.entry_words(event, index)
         )
 
     def appended(self, server: int, index: int, before: int) -> Cause:

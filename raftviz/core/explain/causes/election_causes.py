@@ -21,14 +21,7 @@ def step_down(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     other = values.other
     if other > 0:
         moved = lookup.last_change("term", other, lookup.position_after_cause)
-        yield Cause(
-            moved,
-            say(
-                "{other} moved to <term> {term}",
-                other=lookup.naming.mention(other),
-                term=values.term,
-            ),
-        )
+        yield lookup.cause(moved, "{other} moved to <term> {term}", other=other, term=values.term)
 
 
 def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -42,26 +35,18 @@ def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
         yield from lookup.stop_of(leader, ", the leader,")
         lost = list(lookup.lost_between(leader, me, set_at))
         for event in reversed(lost[:_LOST_SHOWN]):
-            yield Cause(
-                event,
-                say(
-                    "a message from the leader {leader} was lost",
-                    leader=lookup.naming.mention(leader),
-                ),
-            )
+            yield lookup.cause(event, "a message from the leader {leader} was lost", leader=leader)
     term = before.server.current_term
     facts = lookup.past.facts
     for voter in lookup.past.history.servers_at(lookup.past.branch, lookup.number):
         fact = facts.last(("refused", me, voter), lookup.number)
         if fact is not None and fact[1] == term:
-            yield Cause(
+            yield lookup.cause(
                 fact[0],
-                say(
-                    "{voter} did not vote for {me}[ in <term> {term}]",
-                    voter=lookup.naming.mention(voter),
-                    me=lookup.naming.mention(me),
-                    term=term,
-                ),
+                "{voter} did not vote for {me}[ in <term> {term}]",
+                voter=voter,
+                me=me,
+                term=term,
             )
 
 
@@ -80,17 +65,13 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
         template += "; in Raft, it would need {in_raft}"
     for count, (event, voter) in enumerate(votes, 1):
         who = "itself" if voter == me else lookup.naming.mention(me)
-        received = say(
-            template,
-            count=counted(count, "vote"),
-            me=lookup.naming.mention(me),
-            needed=needed,
-            in_raft=in_raft,
+        received = lookup.say(
+            template, count=counted(count, "vote"), me=me, needed=needed, in_raft=in_raft
         )
         voted_in = term if voter == me else _term_of_response(lookup, event) or term
-        words = say(
+        words = lookup.say(
             "{voter} voted for {who}[ in <term> {voted_in}] ({received})",
-            voter=lookup.naming.mention(voter),
+            voter=voter,
             who=who,
             voted_in=voted_in,
             received=received,
@@ -103,10 +84,10 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
             and isinstance(arrived, Delivered)
             and voter not in (me, arrived.flight.source)
         ):
-            words = say(
-                "{me} counted a response of {sender} ({received})",
+            words = lookup.say(
+                "{me} counted a response of {source} ({received})",
                 me=who,
-                sender=lookup.naming.mention(arrived.flight.source),
+                source=arrived.flight.source,
                 received=received,
             )
         yield Cause(lookup.this_or_cause(event), words)
@@ -137,10 +118,7 @@ def refuse_stale_term(lookup: CauseLookup, values: ExplanationValues) -> Iterato
         return
     me = values.me
     moved = lookup.last_change("term", me, lookup.number)
-    yield Cause(
-        moved,
-        say("{me} had moved to <term> {term}", me=lookup.naming.mention(me), term=values.term),
-    )
+    yield lookup.cause(moved, "{me} had moved to <term> {term}", me=me, term=values.term)
 
 
 def refuse_voted(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -149,9 +127,12 @@ def refuse_voted(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cau
     whom = "itself" if other == me else lookup.naming.mention(other)
     # Because of a bug, a server can still have its vote from an earlier term.
     when = "" if values.fact or values.is_reworded else say("[ in <term> {term}]", term=values.term)
-    yield Cause(
+    yield lookup.cause(
         lookup.last_change("vote", me, lookup.number),
-        say("{me} had voted for {whom}{when}", me=lookup.naming.mention(me), whom=whom, when=when),
+        "{me} had voted for {whom}{when}",
+        me=me,
+        whom=whom,
+        when=when,
     )
 
 
@@ -165,13 +146,8 @@ def leads_term(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause
     leader = values.leader or values.me
     before = lookup.position_after_cause if leader != values.me else lookup.number
     event = lookup.leader_since(leader, before)
-    yield Cause(
-        event,
-        say(
-            "{leader} won the election[ of <term> {term}]",
-            leader=lookup.naming.mention(leader),
-            term=values.term,
-        ),
+    yield lookup.cause(
+        event, "{leader} won the election[ of <term> {term}]", leader=leader, term=values.term
     )
 
 
@@ -180,13 +156,8 @@ def knows_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cau
     me, leader = values.me, values.leader
     if leader:
         heard = lookup.last_change("follows", me, lookup.number)
-        yield Cause(
-            heard,
-            say(
-                "{me} had received a message from the leader {leader}",
-                me=lookup.naming.mention(me),
-                leader=lookup.naming.mention(leader),
-            ),
+        yield lookup.cause(
+            heard, "{me} had received a message from the leader {leader}", me=me, leader=leader
         )
 
 
@@ -198,14 +169,12 @@ def role_lost(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     me, before = values.me, lookup.record.before
     role = role_name(before.server) if isinstance(before, Host) else "follower"
     article = "the" if role == "leader" else "a"
-    yield Cause(
+    yield lookup.cause(
         lookup.last_change("role", me, lookup.number),
-        say(
-            "{me} had become {article} {role}",
-            me=lookup.naming.mention(me),
-            article=article,
-            role=role,
-        ),
+        "{me} had become {article} {role}",
+        me=me,
+        article=article,
+        role=role,
     )
 
 

@@ -111,42 +111,29 @@ def _direct_cause(lookup: CauseLookup) -> Cause | None:  # noqa: PLR0911 - one r
             # ``send_batch`` already lists it.
             return None
         case Delivered(flight=flight) | Lost(flight=flight):
-            return Cause(
+            return lookup.cause(
                 cause,
-                say(
-                    "{source} sent {message}",
-                    source=lookup.naming.mention(flight.source),
-                    message=message_words(flight.message),
-                ),
+                "{source} sent {message}",
+                source=flight.source,
+                message=message_words(flight.message),
             )
         case TimedOut(server=server):
             what = timer_words(record.before)
             if cause < 0 and isinstance(record.before, Host) and "timer" in record.before.unknown:
-                return Cause(
+                return lookup.cause(
                     cause,
-                    say(
-                        "the recording does not say when {server} reset its {what}",
-                        server=lookup.naming.mention(server),
-                        what=what,
-                    ),
+                    "the recording does not say when {server} reset its {what}",
+                    server=server,
+                    what=what,
                 )
             did = say("reset its {what}", what=what)
             if cause < 0:
                 did = say("started its {what} at the start of the simulation", what=what)
-            return Cause(
-                cause, say("{server} {did}", server=lookup.naming.mention(server), did=did)
-            )
+            return lookup.cause(cause, "{server} {did}", server=server, did=did)
         case Applied(server=server):
-            return Cause(
-                cause,
-                say(
-                    "{server} passed committed entries to its state machine",
-                    server=lookup.naming.mention(server),
-                ),
+            return lookup.cause(
+                cause, "{server} passed committed entries to its state machine", server=server
             )
         case Wrote(server=server):
-            return Cause(
-                cause,
-                say("{server} started the write to its disk", server=lookup.naming.mention(server)),
-            )
+            return lookup.cause(cause, "{server} started the write to its disk", server=server)
     return Cause(cause, outcome(lookup.past.branch[cause], lookup.naming)) if cause >= 0 else None

@@ -9,7 +9,6 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.reasons import GRANT_VOTE
-from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import named_command
 
@@ -21,13 +20,11 @@ def count_pre_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[
     for voter in sorted(values.servers("granted") - {me}):
         fact = lookup.past.facts.last(("pre_granted", me, voter), lookup.number)
         event = lookup.number if fact is None or fact[0] < began else fact[0]
-        yield Cause(
+        yield lookup.cause(
             lookup.this_or_cause(event),
-            say(
-                "{voter} answered in the pre-vote that it would vote for {me}",
-                voter=lookup.naming.mention(voter),
-                me=lookup.naming.mention(me),
-            ),
+            "{voter} answered in the pre-vote that it would vote for {me}",
+            voter=voter,
+            me=me,
         )
 
 
@@ -36,8 +33,7 @@ def _last_contact(lookup: CauseLookup, follower: Host) -> int:
     number = follower.timer_cause
     while number >= 0:
         record = lookup.past.branch[number]
-        has_voted = any(because.reason is GRANT_VOTE for because in record.because)
-        if not has_voted or not isinstance(record.before, Host):
+        if not record.has(GRANT_VOTE) or not isinstance(record.before, Host):
             break
         number = min(record.before.timer_cause, number - 1)
     return number
@@ -50,31 +46,22 @@ def heard_from_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterato
         return
     if isinstance(before.server.role, Leader):
         event = lookup.leader_since(me, lookup.number)
-        yield Cause(
+        yield lookup.cause(
             event,
-            say(
-                "{me} had become the leader[ of <term> {term}]",
-                me=lookup.naming.mention(me),
-                term=before.server.current_term,
-            ),
+            "{me} had become the leader[ of <term> {term}]",
+            me=me,
+            term=before.server.current_term,
         )
-    elif before.server.leader_id:
-        leader = lookup.naming.mention(before.server.leader_id)
-        yield Cause(
+    elif leader := before.server.leader_id:
+        yield lookup.cause(
             _last_contact(lookup, before),
-            say(
-                "{me} had received a message from the leader {leader}",
-                me=lookup.naming.mention(me),
-                leader=leader,
-            ),
+            "{me} had received a message from the leader {leader}",
+            me=me,
+            leader=leader,
         )
     else:
-        yield Cause(
-            before.timer_cause,
-            say(
-                "{me} had reset its election timer shortly before this event",
-                me=lookup.naming.mention(me),
-            ),
+        yield lookup.cause(
+            before.timer_cause, "{me} had reset its election timer shortly before this event", me=me
         )
 
 
@@ -95,13 +82,11 @@ def lose_quorum(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
         for source, target in ((me, other), (other, me)):
             lost = next(lookup.lost_between(source, target, since), None)
             if lost is not None:
-                yield Cause(
+                yield lookup.cause(
                     lost,
-                    say(
-                        "a message from {source} to {target} was lost",
-                        source=lookup.naming.mention(source),
-                        target=lookup.naming.mention(target),
-                    ),
+                    "a message from {source} to {target} was lost",
+                    source=source,
+                    target=target,
                 )
                 break
 
@@ -114,12 +99,7 @@ def transfer(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
 def _transfer_by(lookup: CauseLookup, leader: int) -> Iterator[Cause]:
     started = lookup.last_change("transfer", leader, lookup.number)
     if started >= 0:
-        yield Cause(
-            started,
-            say(
-                "{leader} started to transfer the leadership", leader=lookup.naming.mention(leader)
-            ),
-        )
+        yield lookup.cause(started, "{leader} started to transfer the leadership", leader=leader)
 
 
 def take_over(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -146,13 +126,8 @@ def answer_reads(lookup: CauseLookup, _: ExplanationValues) -> Iterator[Cause]:
         if (client, serial, text) not in left:
             asked = lookup.past.facts.first_reaching(("asked", client), serial, 0, lookup.number)
             if asked is not None:
-                yield Cause(
-                    asked,
-                    say(
-                        "{client} sent {command}",
-                        client=lookup.naming.mention(client),
-                        command=named_command(text),
-                    ),
+                yield lookup.cause(
+                    asked, "{client} sent {command}", client=client, command=named_command(text)
                 )
 
 

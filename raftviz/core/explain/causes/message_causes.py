@@ -125,9 +125,9 @@ def act(lookup: CauseLookup, done: Action) -> Iterator[Cause]:
     if isinstance(done, acts.MessageAction) and done.choice.id is not None:
         flight = _named(lookup, done.choice.id)
         if flight is not None:
-            sent = say(
+            sent = lookup.say(
                 "{source} sent {flight}",
-                source=lookup.naming.mention(flight.source),
+                source=flight.source,
                 flight=flight_words(flight, lookup.naming, sender=False),
             )
             yield Cause(flight.cause, sent)

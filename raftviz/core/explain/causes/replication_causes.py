@@ -10,7 +10,6 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.phrases import entries_up_to
-from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.system.plurals import counted
 
@@ -43,27 +42,21 @@ def _acknowledgements(
     noun = "server" if quorum.voters == quorum.members.members and me in quorum.voters else "voter"
     for count, (event, holder) in enumerate(heard, 1):
         if holder == me:
-            words = say(
-                "{me} wrote {index:entry} to its disk", me=lookup.naming.mention(me), index=index
-            )
+            words = lookup.say("{me} wrote {index:entry} to its disk", me=me, index=index)
         elif _confirms(lookup, event, index):
-            words = say(
-                "{holder} acknowledged {index:entry}",
-                holder=lookup.naming.mention(holder),
-                index=index,
-            )
+            words = lookup.say("{holder} acknowledged {index:entry}", holder=holder, index=index)
         else:
             unconfirmed = True
-            words = say(
+            words = lookup.say(
                 "{me} set the matchIndex of {holder} to at least {index}",
-                me=lookup.naming.mention(me),
-                holder=lookup.naming.mention(holder),
+                me=me,
+                holder=holder,
                 index=index,
             )
         stored = "counted" if unconfirmed else "now stored"
         copies = f"{stored} on {counted(count, noun)}; {needs}"
-        yield Cause(
-            lookup.this_or_cause(event), say("{words} ({copies})", words=words, copies=copies)
+        yield lookup.cause(
+            lookup.this_or_cause(event), "{words} ({copies})", words=words, copies=copies
         )
 
 
@@ -85,13 +78,11 @@ def follower_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     if values.is_reworded and isinstance(request, AppendEntriesRequest):
         committed = min(index, request.leader_commit)
     if committed:
-        yield Cause(
+        yield lookup.cause(
             lookup.index_reached_at("commit", leader, committed, lookup.position_after_cause),
-            say(
-                "{leader} had committed {entries_up_to}",
-                leader=lookup.naming.mention(leader),
-                entries_up_to=entries_up_to(committed),
-            ),
+            "{leader} had committed {entries}",
+            leader=leader,
+            entries=entries_up_to(committed),
         )
     stored = lookup.past.entry_event(me, index, lookup.position_after)
     # ``stored`` may be the event that the user wants to explain. In this case, ``causes_of``
@@ -109,13 +100,8 @@ def replace(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events that stored the old entry and the leader's entry."""
     me, conflict = values.me, values.conflict
     old = lookup.past.entry_event(me, conflict, lookup.number)
-    yield Cause(
-        old,
-        say(
-            "{me} had the conflicting {entry}",
-            me=lookup.naming.mention(me),
-            entry=lookup.entry_words(old, conflict),
-        ),
+    yield lookup.cause(
+        old, "{me} had the conflicting {entry}", me=me, entry=lookup.entry_words(old, conflict)
     )
     yield lookup.appended(values.leader, conflict, lookup.position_after_cause)
 
@@ -125,14 +111,12 @@ def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
     me, leader = values.me, values.leader
     index, last = values.index, values.last_index
     event = lookup.past.entry_event(leader, index, lookup.position_after_cause)
-    yield Cause(
+    yield lookup.cause(
         event,
-        say(
-            "{origin_of_entry}, but {index:entry} was missing from the log of {me}",
-            origin_of_entry=lookup.origin_of_entry(leader, event, index),
-            index=index,
-            me=lookup.naming.mention(me),
-        ),
+        "{origin}, but {index:entry} was missing from the log of {me}",
+        origin=lookup.origin_of_entry(leader, event, index),
+        index=index,
+        me=me,
     )
     first = lookup.past.entry_event(leader, last + 1, lookup.position_after_cause)
     lost = _append_lost(lookup, leader, me, first, last + 1)
@@ -140,23 +124,13 @@ def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
         yield Cause(lost, f"the message with entry {last + 1} was lost")
     cut = lookup.past.facts.last(("stored", "cut", me), lookup.number)
     if cut is not None and cut[1] == last:
-        yield Cause(
-            cut[0],
-            say(
-                "{me} no longer has the entries after {last:entry}",
-                me=lookup.naming.mention(me),
-                last=last,
-            ),
+        yield lookup.cause(
+            cut[0], "{me} no longer has the entries after {last:entry}", me=me, last=last
         )
     elif last:
         own = lookup.past.entry_event(me, last, lookup.number)
-        yield Cause(
-            own,
-            say(
-                "{me}'s log ended with {entry}",
-                me=lookup.naming.mention(me),
-                entry=lookup.entry_words(own, last),
-            ),
+        yield lookup.cause(
+            own, "{me}'s log ended with {entry}", me=me, entry=lookup.entry_words(own, last)
         )
 
 
@@ -176,14 +150,8 @@ def ignore_rejection(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     """Find the event in which the leader learned that the follower stores the entry."""
     me, other, index = values.me, values.other, values.index
     known = lookup.entry_acknowledged_at(me, other, index)
-    yield Cause(
-        known,
-        say(
-            "{me} set the matchIndex of {other} to {index}",
-            me=lookup.naming.mention(me),
-            other=lookup.naming.mention(other),
-            index=index,
-        ),
+    yield lookup.cause(
+        known, "{me} set the matchIndex of {other} to {index}", me=me, other=other, index=index
     )
 
 
@@ -199,23 +167,14 @@ def reject_committed(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     """Find the event in which the server learned that the entry is committed."""
     me, index = values.me, values.index
     known = lookup.index_reached_at("commit", me, index, lookup.number)
-    yield Cause(
-        known, say("{me} had committed {index:entry}", me=lookup.naming.mention(me), index=index)
-    )
+    yield lookup.cause(known, "{me} had committed {index:entry}", me=me, index=index)
 
 
 def compact(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that applied the last entry of the snapshot."""
     me, index = values.me, values.index
     applied = lookup.index_reached_at("applied", me, index, lookup.position_after)
-    yield Cause(
-        applied,
-        say(
-            "{me} applied {entries_up_to}",
-            me=lookup.naming.mention(me),
-            entries_up_to=entries_up_to(index),
-        ),
-    )
+    yield lookup.cause(applied, "{me} applied {entries}", me=me, entries=entries_up_to(index))
 
 
 def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -224,24 +183,20 @@ def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Ca
     facts, flight = lookup.past.facts, lookup.flight
     index = getattr(flight.message, "last_included_index", 0) if flight is not None else 0
     taken = facts.first_reaching(("snapshot", leader), index, 0, lookup.position_after_cause)
-    yield Cause(
+    yield lookup.cause(
         -1 if taken is None else taken,
-        say(
-            "{leader} replaced {entries_up_to} with a snapshot",
-            leader=lookup.naming.mention(leader),
-            entries_up_to=entries_up_to(index),
-        ),
+        "{leader} replaced {entries} with a snapshot",
+        leader=leader,
+        entries=entries_up_to(index),
     )
     for event, of in facts.backwards(("chunk", me), lookup.number):
         if of != index:
             break
-        yield Cause(
+        yield lookup.cause(
             event,
-            say(
-                "{me} had received the first {count} of the snapshot",
-                me=lookup.naming.mention(me),
-                count=counted(_received(lookup, event), "byte"),
-            ),
+            "{me} had received the first {count} of the snapshot",
+            me=me,
+            count=counted(_received(lookup, event), "byte"),
         )
 
 
@@ -266,9 +221,7 @@ def send_batch(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause
 
 def is_batch(lookup: CauseLookup) -> bool:
     """Return whether a leader has collected several commands and sends them in this event."""
-    return isinstance(lookup.record.event, Woke) and any(
-        because.reason is why.SEND_BATCH for because in lookup.record.because
-    )
+    return isinstance(lookup.record.event, Woke) and lookup.record.has(why.SEND_BATCH)
 
 
 def late_application(lookup: CauseLookup, old: Server, new: Server) -> Iterator[Cause]:
@@ -278,13 +231,8 @@ def late_application(lookup: CauseLookup, old: Server, new: Server) -> Iterator[
     """
     if new.last_applied > old.last_applied and new.commit_index == old.commit_index:
         known = lookup.index_reached_at("commit", new.id, new.last_applied, lookup.number)
-        yield Cause(
-            known,
-            say(
-                "{server} had committed {last_applied:entry}",
-                server=lookup.naming.mention(new.id),
-                last_applied=new.last_applied,
-            ),
+        yield lookup.cause(
+            known, "{server} had committed {index:entry}", server=new.id, index=new.last_applied
         )
 
 
@@ -295,14 +243,8 @@ def ask_again(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     if asked is not None:
         after = lookup.past.branch[asked[0]].after
         operation = after.operation if isinstance(after, Client) else None
-        to = (
-            say(" to {asked}", asked=lookup.naming.mention(operation.asked))
-            if operation is not None
-            else ""
-        )
-        yield Cause(
-            asked[0], say("{me} had sent its request{to}", me=lookup.naming.mention(me), to=to)
-        )
+        to = lookup.say(" to {server}", server=operation.asked) if operation is not None else ""
+        yield lookup.cause(asked[0], "{me} had sent its request{to}", me=me, to=to)
 
 
 MAKERS = {
