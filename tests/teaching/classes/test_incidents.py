@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.session.detour import Detour
-from raftviz.core.sim.actions.types import Crash, Request, Wake
+from raftviz.core.sim.actions.types import Copy, Crash, Request, Wake
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.history import Moment
 from raftviz.system.generators import result_of
@@ -19,6 +19,7 @@ from raftviz.teaching.classes.what_if.incidents import (
     ImpossibleIncidentError,
     copy_unconfirmed,
 )
+from raftviz.teaching.classes.what_if.outcome import outcome_of
 from raftviz.teaching.classes.what_if.recovery import Recovery
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
 from raftviz.teaching.lessons.library.catalog import shipped_folder
@@ -57,6 +58,14 @@ def test_the_outcome_in_a_fresh_cluster(
 ) -> None:
     now = fresh_cluster(end_of("").history.settings, servers, is_whiteboard=is_whiteboard)
     assert words in outcome(now, incident)
+
+
+@pytest.mark.parametrize("bug", ["", "variant-on leader_stays_in_higher_term"])
+def test_a_leader_that_stays_in_a_higher_term_has_not_stepped_down(bug: str) -> None:
+    run = Recovery(end_of(f"{BOOKING}{bug}\nelect S2 with S3 S4"))
+    run.play("S2 reaches S1", Copy(2, (1,)))
+    run.play("S1 crashes", Crash(1))
+    assert ("S1 stepped down." in outcome_of(run)) == (not bug)
 
 
 def test_without_sessions_a_repetition_takes_two_seats() -> None:

@@ -5,16 +5,17 @@ They are read from the simulated states, because the servers can have bugs or ch
 
 from collections.abc import Iterator, Mapping
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
 from raftviz.core.explain.findings.receipts import receipt_for, receipts_at, rival_receipts
 from raftviz.core.properties.properties import LINEARIZABILITY
 from raftviz.core.session.leadership import reaches_majority
 from raftviz.core.session.ways_on import way_on
-from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.log import Command
-from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.raft.quorum import majority_text
+from raftviz.raft.reasons import STEP_DOWN
 from raftviz.raft.server import Leader
 from raftviz.system.word_lists import listed
 from raftviz.teaching.classes.what_if.recovery import Recovery
@@ -30,17 +31,11 @@ def outcome_of(run: Recovery) -> str:
 
 
 def _adaptations(run: Recovery) -> Iterator[str]:
-    deposed, installed = set(), set()
     branch = run.world.branch
-    for number in range(run.stops[0].count, len(branch)):
-        event, before, after = branch[number].event, branch[number].before, branch[number].after
-        if isinstance(event, Delivered) and isinstance(before, Host) and isinstance(after, Host):
-            old, new = before.server, after.server
-            if isinstance(old.role, Leader) and new.current_term > old.current_term:
-                deposed.add(after.id)
-            is_snapshot = isinstance(event.flight.message, InstallSnapshotRequest)
-            if is_snapshot and new.log.snapshot_index > old.log.snapshot_index:
-                installed.add(after.id)
+    changes = [*changes_between(branch, run.stops[0].count, len(branch))]
+    step_downs = (change.record for change in changes if change.kind is ChangeKind.STEP_DOWN)
+    deposed = {record.part for record in step_downs if record.has(STEP_DOWN)}
+    installed = {change.record.part for change in changes if change.kind is ChangeKind.INSTALL}
     if deposed := deposed - {run.leader}:
         yield f"{run.names(deposed)} stepped down."
     if installed:
