@@ -8,7 +8,6 @@ import attrs
 
 from raftviz.core.explain.captions.point import event_point, point_at, state_point
 from raftviz.core.explain.events.milestone_text import milestone_words
-from raftviz.core.explain.moves.result_text import MoveResult, with_step_down
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.session.bookmarks import Bookmark
@@ -32,6 +31,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import Staging
+from raftviz.raft.extensions.reasons import LEAVE_CLUSTER
 from raftviz.raft.sentences import Text, as_phrase, paragraph, say
 from raftviz.teaching.classes.story_outline import outcomes, steps_down, user_actions
 
@@ -150,9 +150,9 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
     is_other = milestone and milestone.kind is not MilestoneKind.STEP_DOWN
     if is_other and not move and steps_down(told.branch[number]):
         words = milestone_words(Milestone(number, MilestoneKind.STEP_DOWN, Weight.TURN), told)
-        step_down = MoveResult(number, words.sentence)
-        result = with_step_down(MoveResult(number, sentence), step_down, told)
-        return paragraph(result.before, result.sentence)
+        if told.branch[number].has(LEAVE_CLUSTER):  # The leader first commits its own removal.
+            return paragraph(sentence, words.sentence)
+        return paragraph(words.sentence, sentence)
     return sentence
 
 

@@ -6,7 +6,6 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.quorum import is_quorum
-from raftviz.raft.server import Leader
 from raftviz.tools.consequences.future import Future
 
 Attempt = Callable[[Future], None]
@@ -22,11 +21,6 @@ def crash_and_restart(server: int, future: Future) -> None:
     """Let a server lose all that is not on its disk."""
     future.play(acts.Crash(server))
     future.play(acts.Restart(server))
-
-
-def leads(host: Host) -> bool:
-    """Return whether a server runs as a leader, of any term."""
-    return host.is_up and isinstance(host.server.role, Leader)
 
 
 def has_quorum(world: World, host: Host, servers: Iterable[int]) -> bool:

@@ -8,6 +8,7 @@ from functools import partial
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import election_attempts, next_request
+from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.world import World
@@ -15,7 +16,6 @@ from raftviz.tools.consequences.attempts import (
     Attempt,
     crash_and_restart,
     has_quorum,
-    leads,
     play,
     possible_voters,
     reached,
@@ -36,13 +36,13 @@ def first_attempts(world: World, decision: OpenDecision) -> Iterator[Attempt]:
 
 def later_attempts(world: World) -> Iterator[Attempt]:
     """Yield the ways to continue in a quiet cluster."""
-    leaders = [host for host in world.hosts.values() if leads(host)]
+    leaders = [host for host in world.hosts.values() if is_leading(host)]
     for host in leaders:
         if has_quorum(world, host, reached(world, host.id)):
             yield partial(_write, host.id)
         yield partial(_heartbeat, host.id)
     for host in world.hosts.values():
-        if not leads(host) and has_quorum(world, host, possible_voters(world, host)):
+        if not is_leading(host) and has_quorum(world, host, possible_voters(world, host)):
             yield partial(_elect, host.id)
     if world.network.groups or world.network.cuts:
         yield partial(play, acts.Heal())
@@ -72,7 +72,7 @@ def _elect(candidate: int, future: Future) -> None:
         is_in_way = must_heal or not world.network.is_cut(other.id, candidate)
         is_rival = other.server.current_term == host.server.current_term + 1
         is_needed = not has_quorum(world, host, voters - {other.id})
-        if leads(other) and is_in_way and not (is_rival or is_needed):
+        if is_leading(other) and is_in_way and not (is_rival or is_needed):
             future.play(acts.Crash(other.id))
             voters.discard(other.id)
     if must_heal:

@@ -1,7 +1,7 @@
 """Continue a harm between two leaders until both have sold the same seat, so that the tickets show it."""
 
 from raftviz.core.explain.findings.receipts import receipts_at, tickets_for_one_seat
-from raftviz.tools.consequences.attempts import leads
+from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.tools.consequences.future import HARMS, Future
 from raftviz.tools.consequences.move_attempts import commit_next_command
 
@@ -10,7 +10,7 @@ def with_double_sale(harmed: Future, me: int) -> Future | None:
     """Return a longer future with the same ``harm``, or None if further bookings would show nothing new."""
     world, harm = harmed.world, harmed.harm
     assert harm is not None
-    rivals = [host for host in world.hosts.values() if host.id in harm.servers and leads(host)]
+    rivals = [host for host in world.hosts.values() if host.id in harm.servers and is_leading(host)]
     if harm.property not in HARMS or len(rivals) != 2 or not world.network.is_whiteboard:
         return None
     if not any(receipt.passenger for receipt in receipts_at(world.moment)):

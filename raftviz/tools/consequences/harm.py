@@ -7,6 +7,7 @@ moves, so its result does not depend on the computer.
 import heapq
 from collections.abc import Generator, Iterator
 
+from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
@@ -14,7 +15,6 @@ from raftviz.tools.consequences import clock_attempts, move_attempts
 from raftviz.tools.consequences.attempts import (
     Attempt,
     has_quorum,
-    leads,
     possible_voters,
 )
 from raftviz.tools.consequences.future import Future
@@ -80,7 +80,7 @@ def _distance(world: World, executed: _Entries) -> int:
         for index, term in executed
         if index > host.server.log.snapshot_index and host.server.log.term_at(index) != term
     ]
-    if any(map(leads, lacking)):
+    if any(map(is_leading, lacking)):
         return 0
     if world.network.is_whiteboard and move_attempts.has_rival(world):
         return 0

@@ -11,6 +11,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.possible_moves import election_attempts, next_request
 from raftviz.core.sim.actions.targets import held_flights, selector_of
+from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight
@@ -22,7 +23,6 @@ from raftviz.tools.consequences.attempts import (
     Attempt,
     crash_and_restart,
     has_quorum,
-    leads,
     play,
     possible_voters,
     reached,
@@ -52,7 +52,7 @@ def first_attempts(world: World, decision: OpenDecision) -> Iterator[Attempt]:
 
 def later_attempts(world: World, me: int) -> Iterator[Attempt]:
     """Yield the ways to continue in a resting cluster."""
-    for host in filter(leads, world.hosts.values()):
+    for host in filter(is_leading, world.hosts.values()):
         yield from _of_leader(world, host, me)
     for host in world.hosts.values():
         role, term = host.server.role, host.server.current_term
@@ -60,7 +60,7 @@ def later_attempts(world: World, me: int) -> Iterator[Attempt]:
             willing = _willing_voters(world, host, term)
             if voters := _narrow_majority(world, host, willing, me, role.granted):
                 yield partial(_with_restarts, acts.ReachVoters(host.id, voters))
-        if not leads(host) and has_quorum(world, host, _voters_in_reach(world, host)):
+        if not is_leading(host) and has_quorum(world, host, _voters_in_reach(world, host)):
             yield partial(_elect, host.id, me)
     for flight in held_flights(world):
         if me in (flight.source, flight.target):
@@ -73,7 +73,7 @@ def later_attempts(world: World, me: int) -> Iterator[Attempt]:
 
 def has_rival(world: World) -> bool:
     """Return whether another server can still win the term of a leader."""
-    terms = {host.server.current_term for host in world.hosts.values() if leads(host)}
+    terms = {host.server.current_term for host in world.hosts.values() if is_leading(host)}
     return any(
         has_quorum(world, host, _willing_voters(world, host, term))
         for term in terms
@@ -85,7 +85,9 @@ def has_rival(world: World) -> bool:
 def commit_next_command(leader: int, me: int, future: Future) -> None:
     """Let a leader copy a new command to a narrow majority, if it still has one."""
     world, host = future.world, future.world.hosts[leader]
-    if leads(host) and (majority := _narrow_majority(world, host, _followers(world, host), me)):
+    if is_leading(host) and (
+        majority := _narrow_majority(world, host, _followers(world, host), me)
+    ):
         _write(leader, majority, future)
 
 
@@ -123,7 +125,7 @@ def _narrow_majority(
 
     def rank(server: int) -> tuple[bool, bool, bool, int]:
         other = world.hosts[server]
-        return leads(other), server != me, not other.is_up, server
+        return is_leading(other), server != me, not other.is_up, server
 
     known = {host.id, *counted}
     members = world.cluster.configuration_of(host.server)

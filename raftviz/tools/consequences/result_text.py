@@ -6,6 +6,7 @@ from raftviz.core.explain.harms.visible_harm import ticket_words
 from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -19,7 +20,6 @@ from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.system.word_lists import listed
-from raftviz.tools.consequences.attempts import leads
 from raftviz.tools.consequences.delay import GoalDelay, still_waiting
 from raftviz.tools.consequences.future import HARMS
 
@@ -42,7 +42,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
         return unknown
     if harm.property is ELECTION_SAFETY:
         term, leaders = later.server.current_term, {earlier.id, later.id}
-        has = "has" if all(leads(yours.hosts[leader]) for leader in leaders) else "has had"
+        has = "has" if all(is_leading(yours.hosts[leader]) for leader in leaders) else "has had"
         return (
             f"Term {term} {has} two leaders: {voice.names(*leaders)}.",
             f"Term {term} has at most one leader.",

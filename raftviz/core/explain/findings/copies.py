@@ -5,9 +5,7 @@ from collections.abc import Iterator
 from raftviz.core.changes.change import Change
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.properties.commit_terms import covering_term, must_keep
-from raftviz.core.session.milestones import (
-    MilestoneKind,
-)
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment, Record

@@ -167,7 +167,7 @@ def _rejection_before(future: Branch, count: int) -> int:
     The leader's next request is already on its way, so the stage would show the repair.
     """
     record = future[count - 1]
-    if all(because.reason is not BACK_OFF for because in record.because):
+    if not record.has(BACK_OFF):
         return count
     assert isinstance(record.event, Delivered)
     return max(future.fork, record.event.flight.id // FLIGHTS_PER_EVENT) + 1

@@ -30,9 +30,7 @@ def answer_context(question: Question, stop: Cursor, moment: Moment) -> StopCont
     event = stop.count - 1
     is_named = question.stop_at is not None or _is_shown_write(event, moment)
     # A leader that rightly commits nothing only counts a copy.
-    is_named |= isinstance(question, DecisionQuestion) and any(
-        because.reason is COUNT_COPY for because in moment.branch[event].because
-    )
+    is_named |= isinstance(question, DecisionQuestion) and moment.branch[event].has(COUNT_COPY)
     return StopContext(event, is_named, event)
 
 
