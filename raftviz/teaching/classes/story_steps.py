@@ -151,8 +151,9 @@ def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Tex
     if is_other and not move and steps_down(told.branch[number]):
         words = milestone_words(Milestone(number, MilestoneKind.STEP_DOWN, Weight.TURN), told)
         if told.branch[number].has(LEAVE_CLUSTER):  # The leader first commits its own removal.
-            return paragraph(sentence, words.sentence)
-        return paragraph(words.sentence, sentence)
+            sentence = paragraph(sentence, words.sentence)
+        else:
+            sentence = paragraph(words.sentence, sentence)
     return sentence
 
 
