@@ -148,14 +148,14 @@ class _ServerComparison:
             yield self._in_raft(f"deletes {distinct_entries_words(stayed)}", kept_it)
         elif missing and extra and missing[0].text == extra[0].text:
             yield self._in_raft(
-                f"stores {distinct_entries_words(missing[:1])} with term {missing[0].term}"
+                f"appends {distinct_entries_words(missing[:1])} with term {missing[0].term}"
             )
         elif missing and missing[0].configuration and missing[0].configuration.outgoing:
             yield self._in_raft("begins a joint consensus")
         elif missing:
-            yield self._in_raft(f"stores {distinct_entries_words(missing)}")
+            yield self._in_raft(f"appends {distinct_entries_words(missing)}")
         elif extra and not self._follows_false_winner:
-            yield self._in_raft(f"does not store {distinct_entries_words(extra)}")
+            yield self._in_raft(f"does not append {distinct_entries_words(extra)}")
 
     def commit(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
