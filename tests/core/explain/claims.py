@@ -116,7 +116,7 @@ COMMITS = "leader_commit_index", "replicated_index"
 
 CLAIMS = {
     # Elections
-    r"because the log of S\d was less up|its log is behind|was behind|my log is newer": lambda e: (
+    r"(?:because the|The) log of S\d was less up|its log is behind|was behind|my log is newer": lambda e: (
         e.is_behind and e.follows(*LOGS)
     ),
     r"because the log of S\d was at least|was up-to-date": lambda e: (
@@ -133,13 +133,13 @@ CLAIMS = {
     r"had not voted for another server in term (\d+)": lambda e, term: (
         sum(voted == term for voted, _ in e.votes_of(e.me.id)) == 1
     ),
-    r"had already voted for \w+ in term|only one vote per term|^S\d had voted for \w+ in term|/ voted S\d in term|had already voted in this term": lambda e: (
+    r"had already voted (?:for \w+ )?in term|only one vote per term|^S\d had voted for \w+ in term|/ voted S\d in term|had already voted in this term": lambda e: (
         e.follows("vote_in_term")
     ),
     rf"(?:with|got|has) the votes? of {NAMES}": lambda e, names: all(
         e.me.id in {whom for _, whom in e.votes_of(voter)} for voter in ids(names)
     ),
-    r"are a majority, so|If no candidate gets a majority|If a majority answers|only if .* majority|because a majority of the servers would": lambda e: (
+    r"are a majority, so|If no candidate gets a majority|If a majority answers|only if .* majority|because a majority (?:of the servers )?would": lambda e: (
         e.follows(*WINS)
     ),
     r"needs \d+ votes? to win|so far; S\d needs": lambda e: e.follows(),
@@ -150,13 +150,13 @@ CLAIMS = {
     r"is committed and executed": lambda e: e.follows("may_answer"),
     r"asked all other servers": lambda e: e.follows("vote_request_recipients"),
     # Commits
-    r"(?:which|because entry \d+) is from the current term (\d+)": lambda e, term: (
+    r"(?:which|This entry|because entry \d+) is from the current term (\d+)": lambda e, term: (
         e.me.log.term_at(e.me.commit_index) == term and e.follows("leader_commit_index")
     ),
-    rf"a majority \({NAMES}\) stores": lambda e, names: (
+    rf"a majority \({NAMES}\) stores|counted a majority \({NAMES}\)(?! of the old)": lambda e, names: (
         e.is_majority(ids(names)) and ids(names) <= e.holders(e.me.commit_index) and e.follows()
     ),
-    r"because a majority \(": lambda e: e.follows(*COMMITS),
+    r"because (?:it counted )?a majority \(": lambda e: e.follows(*COMMITS),
     r"A majority stores": lambda e: e.is_majority(e.holders(e.value("index"))),
     r"from the earlier term (\d+)": lambda e, term: term < e.me.current_term,
     r"counts copies only for": lambda e: e.follows("leader_commit_index"),
@@ -164,7 +164,7 @@ CLAIMS = {
     r"S\d ha[sd] committed (?:all entries up to )?entry (\d+)": lambda e, index: (
         e.sender.commit_index >= index
     ),
-    r"learned (?:that entry .* is committed|of the commit)": lambda e: (
+    r"learned (?:that entry .* is committed|of the commit)|S\d learned that [^.]* (?:is|are) committed": lambda e: (
         e.sender.commit_index >= e.me.commit_index and e.has(e.sender.log, e.me.commit_index)
     ),
     # Logs

@@ -188,8 +188,9 @@ def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():
         )
         for before in ("", f"{act_to_text(acts.EnableVariant(next(iter(VARIANTS))))}\n")
     )
-    assert correct.startswith(broken)
-    assert correct != broken
+    assert correct.startswith(broken.removesuffix("."))
+    assert "safe" in correct
+    assert "safe" not in broken
 
 
 @pytest.mark.parametrize("kind", [MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY])
@@ -198,6 +199,7 @@ def test_an_entry_that_is_not_on_disk_is_not_called_stored(kind):
     host = moment.last.after
     assert host.disk.durable.log.last_index < host.server.log.last_index
     assert "stored" not in sentence(moment)
+    assert "saved" not in sentence(moment)
 
 
 @pytest.mark.parametrize(("bug", "is_lost"), [("", False), ("variant vote_not_persisted\n", True)])
@@ -216,20 +218,23 @@ def test_copies_promise_a_commit_only_for_an_entry_of_the_current_term(kind, is_
     next_term = "crash S1\nrestart S1\nelect S1 with S2 S3\n" if is_old else ""
     session = played(start + next_term + "copy S1 -> S2\ncopy S1 -> S3\n")
     text = str(sentence(last_moment(session, kind)))
-    assert "copied x=1" in text
+    assert "appended x=1" in text
     assert ("The leader knows only" in text or "A commit needs" in text) != is_old
 
 
-def test_a_majority_that_is_still_saving_is_not_said_to_have_an_entry():
+def test_a_majority_that_is_still_saving_is_not_said_to_be_counted():
     session = played("raft 1\ncluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\n")
     moment = last_moment(session, MilestoneKind.MAJORITY)
     assert moment.last.after.disk.writes
     text = str(sentence(moment))
-    assert "has reached a majority" in text
-    assert "The leader knows only of saved, confirmed copies" in text
+    assert "is now on a majority" in text
+    assert "The leader knows only of confirmed copies" in text
 
 
 @pytest.mark.parametrize("servers", [5, 6, 9])
 def test_each_copy_before_the_commit_has_a_line(servers):
     text = f"raft 1\ncluster {servers}\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\n"
-    assert sum("copied x=1" in line.text for line in lines(played(text))) == servers - 1
+    appending = [
+        line.text.split()[0] for line in lines(played(text)) if "appended x=1" in line.text
+    ]
+    assert sorted(appending) == [f"S{server}" for server in range(1, servers + 1)]

@@ -77,7 +77,7 @@ def test_a_right_and_a_wrong_commit_have_the_same_words_while_the_bug_is_secret(
 @named_and_secret
 def test_an_equal_log_is_not_called_less_up_to_date(is_secret):
     words = told(on_whiteboard("last_index_off_by_one", EQUAL_LOGS, is_secret))
-    assert "S3 rejected the vote request" in words
+    assert "S3 refused to vote for S2" in words
     assert "less up-to-date" not in words
 
 

@@ -100,7 +100,7 @@ def test_who_can_win_is_unknown_for_a_server_whose_missing_entry_is_in_flight():
 def test_a_request_of_an_earlier_election_is_only_rejected():
     moves = "elect S1 with S2 but hold request; elect S1 with S2; release RequestVote S1 -> S2"
     told = sentence(board(moves))
-    assert told.startswith("S2 rejected the vote request of S1")
+    assert told.startswith("S2 refused to vote for S1")
     assert "old term 1" in told
 
 

@@ -28,7 +28,7 @@ from tests.core.sim.whiteboards import (
     ("moves", "words"),
     [
         ("", "You play the network and the timers"),
-        ("elect S1 with S2 S3; copy S1 -> S3 S4", "S3 and S4. S4 learned of term 1."),
+        ("elect S1 with S2 S3; copy S1 -> S3 S4", "S3 and S4. S4 moved to term 1."),
         (
             f"{COMMITTED}; members S1 S2 S3; copy S1 -> S4; crash S1; crash S2; elect S4 with S5",
             "cannot reach a majority of the new members (S1, S2 and S3).",
@@ -51,13 +51,13 @@ from tests.core.sim.whiteboards import (
         (f"{WRITTEN}; elect S3 with S4 S5", "S1 still acts as the leader of term 1"),
         (
             f"{WRITTEN}; elect S3 with S4 S5; copy S1 -> S3",
-            "S1 stepped down as the leader. It learned of the higher term 2",
+            "S1 stepped down as the leader. S3 had the higher term 2",
         ),
         (
             COMMITTED,
-            "It knows that a majority (S1, S2 and S3) stores x=A, which is from the current term 1.",
+            "S1 committed x=A. It counted a majority (S1, S2 and S3). This entry is from the current term 1",
         ),
-        (f"{COMMITTED}; copy S1 -> S2", "S2 learned of the commit of x=A."),
+        (f"{COMMITTED}; copy S1 -> S2", "S2 learned that x=A is committed."),
         (f"{WRITTEN}; copy S1 -> S2 but lose response", "The message from S2 was lost"),
         (
             f"{COMMITTED}; compact S1; copy S1 -> S4",
@@ -66,7 +66,7 @@ from tests.core.sim.whiteboards import (
         (FIGURE_8_C, "3 of 5 servers have x=A, but it is not committed: it is from term 1"),
         (
             FIGURE_8_D,
-            "S5 overwrote x=A on S2. The old entry was never committed, although 3 servers had it.",
+            "S2 deleted x=A. The log of S5 was different. The old entry was never committed, although 3 servers had it.",
         ),
     ],
 )
@@ -163,16 +163,17 @@ def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
 def test_a_joint_commit_names_both_majorities() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
     both = "(S1, S2 and S4) of the old list and a majority (S1 and S2) of the new list"
-    assert f"{both} store entry" in sentence(session)
+    assert f"counted a majority {both}." in sentence(session)
 
 
 def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
     log = session.moment.state.hosts[1].server.log
     changes = tuple(log[index] for index, _ in log.configurations)
-    assert distinct_entries_words(changes) == "the joint entry and the list of members"
+    joint, final = (str(distinct_entries_words([entry])) for entry in changes)
+    assert (joint, final) == ("the change of members (#2)", "the change of members (#3)")
 
 
 def test_a_heartbeat_tells_that_it_has_ended_a_candidacy() -> None:
     session = board("elect S1; elect S5 with S2 S3; copy S5 -> S1")
-    assert "S1 became a follower again." in sentence(session)
+    assert "S1 gave up its election." in sentence(session)

@@ -148,7 +148,7 @@ def test_a_refused_pre_vote_is_not_called_a_vote():
         "raft 1\ncluster 3 pre_vote=on\ntimeout S1\nrun 100ms\ncrash S3\nrequest x=1 to S1\n"
         "run 50ms\ncrash S1\nrun 400ms\nrestart S3\ntimeout S3\nrun 30ms"
     )
-    assert "S3 was refused a pre-vote: its log is behind." in texts(session)
+    assert "S2 would not vote for S3, because the log of S3 was less up-to-date." in texts(session)
 
 
 def test_a_client_that_registers_has_not_sent_its_command():
@@ -164,11 +164,11 @@ def test_a_leader_in_the_minority_is_still_a_leader():
 def test_a_number_of_committed_entries_includes_those_without_a_command():
     writes = "".join(f"request x={value} to S1; " for value in "BCD")
     session = board(f"{ADDING}; {writes}copy S1 -> S2", "4 members=3")
-    assert "S1 committed 4 entries." in texts(session)
+    assert "S1 committed entries 2–5." in texts(session)
 
 
 def test_a_commit_tells_equal_commands_apart():
-    assert "stores entry 2," in sentence(board(f"{WRITTEN}; request x=A to S1; copy S1 -> S2 S3"))
+    assert "for entry 2." in sentence(board(f"{WRITTEN}; request x=A to S1; copy S1 -> S2 S3"))
 
 
 def test_a_server_has_the_entries_in_its_snapshot():
@@ -205,22 +205,25 @@ def test_a_commit_needs_a_majority_of_the_members_that_the_leader_knows():
 
 def test_a_leader_that_leaves_has_committed_its_removal():
     session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3", "3")
-    assert sentence(session).startswith("S1 committed entry 2.")
+    assert sentence(session).startswith("S1 committed the change of members (#2).")
 
 
 def test_each_commit_of_a_change_of_the_members_has_a_line():
     chronicle = texts(board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3"))
-    assert {"S1 committed entry 2.", "S1 committed entry 3."} <= {*chronicle}
+    assert {
+        "S1 committed the change of members (#2).",
+        "S1 committed the change of members (#3).",
+    } <= {*chronicle}
 
 
 def test_a_leader_that_leaves_is_no_part_of_the_majority():
     session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3")
-    assert "It knows that a majority (S2 and S3)" in sentence(session)
+    assert "It counted a majority (S2 and S3)" in sentence(session)
 
 
 def test_a_move_has_a_result_if_a_response_removes_its_sender():
     session = board(f"{COMMITTED}; members S1 S2; copy S1 -> S2 S3")
-    assert sentence(session).startswith("S1 committed entry 3.")
+    assert sentence(session).startswith("S1 committed the change of members (#3).")
 
 
 def decisions(session, *reasons):

@@ -1,5 +1,6 @@
 """Tests that *Why*, the chronicle and the sides say nothing that the run contradicts."""
 
+import re
 from collections import Counter
 from random import Random
 
@@ -45,8 +46,8 @@ def test_the_chronicle_counts_each_vote_that_was_refused_for_the_log(seed):
     )
     told = Counter()
     for line in lines(session):
-        if "was refused" in line.text:
-            told[line.text[:2]] += int(line.note.split()[0]) if line.note else 1
+        if found := re.search(r"vote for (S\d), because the log of \1 was less", line.text):
+            told[found[1]] += int(line.note.split()[0]) if line.note else 1
     assert told == refused
 
 
@@ -54,8 +55,8 @@ def test_the_chronicle_keeps_the_retry_of_a_lost_command():
     lost = "partition S1\nrequest b=1 to S1\ntimeout S2\nrun 100ms\nheal\nrun 2s\n"
     told = chronicle(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
     verbs = [text.split()[1] for text in told if "b=1" in text]
-    assert verbs[:5] == ["sent", "appended", "overwrote", "sent", "appended"]
-    assert verbs[5:] == ["copied", "copied", "copied", "copied", "committed", "got"]
+    assert verbs[:5] == ["sent", "appended", "deleted", "sent", "appended"]
+    assert verbs[5:] == ["appended", "appended", "appended", "appended", "committed", "got"]
 
 
 def test_a_side_counts_only_its_running_servers():

@@ -63,7 +63,7 @@ def test_a_story_does_not_hold_the_overwrite_against_the_ticket():
     session = after_a_ticket()
     before, after = session.moment, play(session, OVERWRITE).moment
     assert "Ann" in [ticket.passenger for ticket in receipts_at(after) if not ticket.is_broken]
-    assert "S2 deletes Ann." in str(move_text(before, after, is_decisive=False))
+    assert "S2 deletes Ann's booking." in str(move_text(before, after, is_decisive=False))
 
 
 def test_a_lesson_knows_that_a_late_request_can_delete_an_uncounted_copy():

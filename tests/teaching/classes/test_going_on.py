@@ -144,7 +144,7 @@ def test_each_rejection_and_each_lower_next_index_is_a_step():
     start = f"{BOARD}; request x=1 to S1; request x=2 to S1; copy S1 -> S2 S3 S5"
     told = sentences(what_if(start, "crash S1; elect S2 with S3 S5", "skip_terms=off"))
     deeds = [" ".join(sentence.split()[:2]) for sentence in told]
-    assert deeds == ["S4 rejected", "S2 went", "S4 rejected", "S2 went", "S4 copied"]
+    assert deeds == ["S4 rejected", "S2 went", "S4 rejected", "S2 went", "S4 appended"]
 
 
 STALE = "partition S1 S2; elect S3 with S4 S5; request x=2 to S1 wait; copy S1 -> S2"

@@ -21,7 +21,7 @@ def failed_elections():
 def test_a_partition_is_told_from_its_beginning_to_its_outcome(seed):
     assert re.search(
         "is partitioned.*won term.*Ann asked S1.*A commit needs 3.*Bob asked.*committed Bob's"
-        ".*Bob got the ticket.*no longer partitioned.*overwrote Ann's.*Ann still has no result",
+        ".*Bob got the ticket.*no longer partitioned.*deleted Ann's.*Ann still has no result",
         kept_text(story_of(partition_story(1, seed))),
     )
 
@@ -49,7 +49,7 @@ def test_a_long_continuation_leaves_out_its_details():
 
 def test_the_picture_of_an_overwrite_does_not_show_the_next_one():
     draft = story_of(partition_story(leader=1, seed=7, pause_ms=4000))
-    first = next(at for at in draft.kept if "overwrote" in draft.steps[at].sentence)
+    first = next(at for at in draft.kept if "deleted" in draft.steps[at].sentence)
     hosts = draft.moment_at(first).state.hosts
     assert hosts[1].server.log.last_term != hosts[2].server.log.last_term
 
@@ -74,8 +74,8 @@ def close_overwrites():
 
 
 def test_a_leader_steps_down_in_the_step_of_its_overwrite(close_overwrites):
-    assert "S1 stepped down as the leader. S4 overwrote" in kept_text(close_overwrites)
+    assert "S1 stepped down as the leader. S1 deleted" in kept_text(close_overwrites)
 
 
 def test_each_overwrite_has_one_step(close_overwrites):
-    assert sum("overwrote" in step.sentence for step in close_overwrites.steps) == 2
+    assert sum("deleted" in step.sentence for step in close_overwrites.steps) == 2

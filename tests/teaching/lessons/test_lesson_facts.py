@@ -197,12 +197,14 @@ def test_the_first_stale_read_breaks_two_receipts() -> None:
 
 def test_a_heartbeat_that_erases_a_vote_does_not_sound_harmless() -> None:
     session = board("variant-on vote_reset_in_term; elect S1 with S2; copy S1 -> S2", "3")
-    assert moment_headline(session.moment, []).sentence.endswith("reached S2.")
+    told = moment_headline(session.moment, []).sentence
+    assert told.endswith("reached S2. S2 forgot its vote for S1.")
 
 
 def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> None:
     session = step_of("reads-with-read-index", "a-new-leader").session
-    assert "changed no log" in moment_headline(session.moment, session.violations).sentence
+    told = moment_headline(session.moment, session.violations).sentence
+    assert told == "The request of the leader S1 reached S2, S3, S4 and S5."
 
 
 @pytest.mark.slow

@@ -117,16 +117,18 @@ def names(words, entries):
     """Return whether a phrase such as “x=1 and y=2” names only entries of a list."""
     if count := re.fullmatch(r"(\d+) entries", words):
         return int(count[1]) <= len({*entries})
+    if span := re.fullmatch(r"entries (\d+)–(\d+)", words):
+        return {*range(int(span[1]), int(span[2]) + 1)} <= {entry.index for entry in entries}
     known = set()
     for entry in entries:
         what = command_words(entry.text) if entry.command else "the no-op"
         passenger = what.removesuffix("'s booking")
         known |= {what, f"“{what}”", f"{what} of term {entry.term}"}
+        known |= {f"{what} (#{entry.index})", f"{what} #{entry.index}"}
         known |= {passenger, f"{passenger}'s booking"}
         if entry.configuration:
-            name = "the joint entry" if entry.configuration.outgoing else "the list of members"
-            known |= {name, "a change of the members"}
-    return {*re.split(", | and ", words)} <= known
+            known |= {f"the change of members (#{entry.index})", "a change of the members"}
+    return {*re.split(", | and ", words.removeprefix("the bookings of "))} <= known
 
 
 def leads(server, term):
@@ -264,7 +266,7 @@ def wins(run, server, term, voters):
     return has_begun and voters <= run.voters(server, term)
 
 
-@says("<servers> votes? for <server>")
+@says("<servers> (?:also )?votes? for <server>")
 def vote(run, voters, candidate):
     return all(any(new.voted_for == candidate for _, new in run.changes(at)) for at in voters)
 
@@ -272,9 +274,18 @@ def vote(run, voters, candidate):
 @says("<servers> refuses?")
 def refuse(run, servers):
     votes = (flight for flight in run.sent(RequestVoteResponse) if not flight.message.vote_granted)
+    return have_responded(run, servers, votes)
+
+
+@says("<servers> rejects? the request")
+def reject(run, servers):
     copies = (flight for flight in run.sent(AppendEntriesResponse) if not flight.message.success)
+    return have_responded(run, servers, copies)
+
+
+def have_responded(run, servers, responses):
     waiting = {server for server in servers if run.world.hosts[server].disk.writes}
-    return servers <= {flight.source for flight in (*votes, *copies)} | waiting
+    return servers <= {flight.source for flight in responses} | waiting
 
 
 @says("<server> steps? down")
@@ -310,6 +321,8 @@ def commits_something(run, server):
 
 
 @says("<servers> commits? <words>")
+@says("<servers> marks? <words> as committed")
+@says("<servers> learns? that <words> (?:is|are) committed")
 def commit(run, servers, words):
     return all(names(words, run.committed(server)) for server in servers)
 
@@ -613,7 +626,7 @@ def statements_of(text):
             yield from (f"{subject} {predicate}" for predicate in predicates)
 
 
-VERBS = "answer|ask|commit|copie|copy|decide|delete|forget|give|install|lose|refuse|send|start|step|take|vote|win"
+VERBS = "also vote|answer|ask|commit|copie|copy|decide|delete|forget|give|install|learn|lose|mark|refuse|reject|send|start|step|take|vote|win"
 
 FIXED = {*statements_of(f"{consequence.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
 """The sentences that are the same for every run."""

@@ -28,10 +28,10 @@ def test_each_move_is_told_in_plain_words() -> None:
         "Ann books at S1.",
         "S2 wins term 2 with S3.",
         "Bob books at S2.",
-        "S2 copies Bob to S3, commits, and gives Bob his ticket.",
-        "S1 sends Ann to S3. S3 refuses. S1 steps down.",
+        "S2 copies Bob's booking to S3, commits, and gives Bob his ticket.",
+        "S1 sends Ann's booking to S3. S3 rejects the request. S1 steps down.",
         "S1 wins term 3 with S2. S2 steps down.",
-        "S1 copies Ann to S2. S2 deletes Bob despite his ticket.",
+        "S1 copies Ann's booking to S2. S2 deletes Bob's booking despite his ticket.",
     ]
 
 
@@ -41,7 +41,10 @@ def test_the_tickets_of_one_move_share_a_clause() -> None:
     moves = OLD_LOG_WINS.replace("request book Bob to S2", bookings)
     moves = moves.replace("Ann to S1", "Ann to S1\n    request book Dan to S1")
     text = harm_story(LONGER_LOG, script_of(moves)).story.moves[6].text
-    assert text == "S2 copies Bob and Cy to S3, commits, and gives Bob and Cy their tickets."
+    assert (
+        text
+        == "S2 copies the bookings of Bob and Cy to S3, commits, and gives Bob and Cy their tickets."
+    )
 
 
 def test_only_the_first_move_in_which_raft_decides_otherwise_is_marked() -> None:
@@ -175,7 +178,7 @@ OLD_TERM_ON_TWO = """
 def test_safe_counts_are_not_blamed_for_an_entry_of_an_old_term(safe_commit) -> None:
     moves = f"5\nelect S1 with S2 S3 S4{safe_commit}{OLD_TERM_ON_TWO}"
     reason = harm_story(FLEXIBLE, script_of(moves)).reason
-    assert "committed Ann, although this entry is from an earlier term" in reason
+    assert "committed Ann's booking, although this entry is from an earlier term" in reason
     assert SAFE_COUNTS.format(servers=5) in reason
 
 
