@@ -73,6 +73,9 @@ SAVES = frozenset(
     kind for kind in ChangeKind if ChangeKind.SAVED_ENTRIES <= kind <= ChangeKind.FINISHED_WRITE
 )
 
+REVEALING = frozenset({ChangeKind.LOST_VOTE, ChangeKind.KEPT_VOTE})
+"""The words for these changes would name the mistake of a hidden bug."""
+
 NEW_ROLES = frozenset({
     ChangeKind.WIN, ChangeKind.STEP_DOWN, ChangeKind.ELECTION, ChangeKind.PRE_ELECTION,
     ChangeKind.GIVE_UP, ChangeKind.STOP_ASKING,

@@ -235,7 +235,7 @@ def _move_headline(move: PlayedMove, violations: list[Violation]) -> Headline:
         told = _event_headline(moment_after(moment, result.number + 1), ())
     # The usual sentence about a withheld commit already says what the leader waits for.
     is_said = not result.sentence and moment.branch[result.number].has(why.HOLD_COMMIT)
-    after = "" if is_said else afterword(move, result.change)
+    after = "" if is_said else afterword(move, result, told.phrase)
     if result.before or after:
         told = attrs.evolve(told, phrase=paragraph(result.before, told.phrase, after))
     if retry := client_retry_sentence(move):

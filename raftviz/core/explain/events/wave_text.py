@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, SAVES, Change
+from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import ROUTINE_REASONS, changes_between, rank
 from raftviz.core.changes.detection import UNSEEN
@@ -94,6 +94,8 @@ def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
     if (only_saves(record) and record.cause in wave.numbers) or _is_summed_up(number, record, wave):
         return
     changes = [*changes_between(moment.branch, number, number + 1)]
+    if hides_rules(moment):
+        changes = [change for change in changes if change.kind not in REVEALING]
     event, milestone = record.event, milestone_at(moment.history, moment.branch, number)
     if (
         isinstance(event, Lost)
@@ -105,7 +107,7 @@ def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
         yield Clause((request.target,), wording.past, changes=(changes[0],))
     elif not _is_known(record) or any(change.kind in INTERRUPTIONS for change in changes):
         yield finished(paragraph(milestone_headline(moment, milestone).phrase), *changes)
-    elif only_saves(record) and not hides_rules(moment):
+    elif only_saves(record):
         yield from _saved(changes[0], moment)
     else:
         is_tie = milestone and milestone.kind is MilestoneKind.TIE
@@ -135,7 +137,8 @@ def _is_summed_up(number: int, record: Record, wave: Wave) -> bool:
 
 def _saved(save: Change, moment: Moment) -> Iterator[Clause]:
     """Yield what a write has saved, if an earlier step has told the change."""
-    yield ChangeText(save, moment).worded(words.WORDINGS[save.kind].past)
+    text = ChangeText(save, moment)
+    yield text.worded(text.wording.past)
     if flights := save.record.flights:
         asks = any(isinstance(flight.message, REQUESTS) for flight in flights)
         yield Clause(save.servers, "{me} sent {its} requests" if asks else "{me} responded")
@@ -146,6 +149,8 @@ def _of_server(
 ) -> Iterator[Clause]:
     """Yield the clauses about the last event before a moment. The wave ends at ``end``."""
     record, kinds = moment.branch[moment.count - 1], {change.kind for change in changes}
+    if (vote := record.find(why.GRANT_VOTE)) and vote.template == vote.reason.exception:
+        kinds.discard(Kind.VOTE)  # The sentence about a forbidden vote names no term.
     news = [change for change in changes if _needs_clause(change, kinds, moment)]
     sends = record.has(why.SEND_HEARTBEAT, why.COUNT_COPY, why.NOTHING_NEW, why.BACK_OFF)
     sent = [*sent_clauses(moment)] if sends and kinds <= {*UNSEEN, Kind.DETAIL} else []
@@ -159,9 +164,10 @@ def _of_server(
         elif len(news) == 1 and change.kind in UNSEEN:
             yield finished(paragraph(milestone_headline(moment, milestone).phrase), change)
         elif change.because:
-            yield finished(
-                headline(replace(record, because=(change.because,)), moment.naming).phrase, change
-            )
+            reason = headline(replace(record, because=(change.because,)), moment.naming).phrase
+            yield finished(reason, change)
+            if change.kind is Kind.APPEND and not reason.entries:
+                yield text.worded(words.WORDINGS[Kind.APPEND].past)
         if clause and change.kind in (Kind.WIN, Kind.DELETION, Kind.REDIRECT):
             yield finished(text.remark)
         if saving := text.saving:

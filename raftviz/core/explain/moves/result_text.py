@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.changes.change import NEW_ROLES, Change
+from raftviz.core.changes.change import NEW_ROLES, REVEALING, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, merged
 from raftviz.core.changes.detection import kinds_of
@@ -17,6 +17,7 @@ from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
+from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import (
     Voice,
@@ -109,8 +110,9 @@ class _MoveTeller:
         is_on_its_way = len(move.records) == 1
         if is_on_its_way and (retry := retry_sentence(moment, move.first)):
             yield MoveResult(move.first, retry, "§5.1")
-        if ended := moment.branch[move.first].find(LEARNER_TOO_SLOW):
-            yield MoveResult(move.first, ended.phrase, ended.reason.section)
+        for because in titled_reasons(moment.branch[move.first]):
+            if because.reason is LEARNER_TOO_SLOW:
+                yield MoveResult(move.first, because.phrase, because.reason.section)
         if hides_rules(moment):
             yield from map(self._told, self._of_kind(Kind.WIN, Kind.COMMIT))
         if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
@@ -291,7 +293,7 @@ class _MoveTeller:
                 client=self._name(last.command.client),
                 command=quoted_command(last.command.text),
             )
-            yield MoveResult(commit.number, sentence, "§8")
+            yield MoveResult(commit.number, sentence, "§8", change=commit)
 
     # The network, and moves that change no log
 
@@ -344,6 +346,8 @@ class _MoveTeller:
         changes = self._of_kind(Kind.TERM, Kind.LOST_VOTE, *NEW_ROLES) or heard
         if secrecy.hides_conclusions or secrecy.precedes_terms or not secrecy.shows("roles"):
             changes = []
+        elif hides_rules(moment):
+            changes = [change for change in changes if change.kind not in REVEALING]
         texts = (ChangeText(change, moment) for change in changes)
         sentence = say(
             "The request of the <leader> {leader} reached {servers}.",

@@ -1,36 +1,49 @@
-"""What a move did to leaders besides its most important result."""
+"""What a move did besides its most important result."""
 
 from collections.abc import Iterator
 
-from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.context import changes_between
+from raftviz.core.changes.context import changes_between, merged
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
+from raftviz.core.explain.moves.result_text import MoveResult
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.raft.messages import AppendEntriesResponse, InstallSnapshotResponse
-from raftviz.raft.sentences import Text, needing, paragraph, say
+from raftviz.raft.sentences import Phrase, Text, needing, paragraph, say
 from raftviz.raft.server import Leader
 
+_MAIN_KINDS = Kind.WIN, Kind.STEP_DOWN, Kind.DELETION, Kind.COMMIT
 
-def afterword(move: PlayedMove, told: Change | None) -> Text:
-    """Say what leaders have begun or wait for after a move, apart from the change that is already ``told``."""
+
+def afterword(move: PlayedMove, result: MoveResult, told: Phrase) -> Text:
+    """Say what else a move has changed, and what leaders wait for. ``told`` has the words for its ``result``."""
     moment = move.end
     if moment.secrecy.hides_conclusions or has_secret_bug(moment) or hides_rules(moment):
         return ""
     waits = (needing("commits", sentence) for sentence in _unknown_commits(move))
-    return paragraph(*_own_configurations(move, told), *waits)
+    return paragraph(*_other_changes(move, result, told), *waits)
 
 
-def _own_configurations(move: PlayedMove, told: Change | None) -> Iterator[Text]:
-    """Tell the configurations that a leader has appended by itself, when a message arrived."""
-    for change in changes_between(move.end.branch, move.first, move.end.count):
+def _other_changes(move: PlayedMove, result: MoveResult, told: Phrase) -> Iterator[Text]:
+    """Tell the configurations that a leader has appended by itself, and in free play all other main changes."""
+    staging, said = move.end.staging, paragraph(result.before, told).items
+    kinds = () if staging.is_lesson or staging.is_slide else _MAIN_KINDS
+    for change in merged(
+        change
+        for change in changes_between(move.end.branch, move.first, move.end.count)
+        if not (
+            change.number == result.number
+            and change.because
+            and change.because.reason.id == told.kind
+        )
+    ):
         has_members = change.kind is Kind.APPEND and change.entries[-1].configuration
-        if has_members and change.source and change != told:
-            yield ChangeText(change, move.end).sentence
+        if change != result.change and (change.kind in kinds or (has_members and change.source)):
+            sentence = ChangeText(change, move.end).sentence
+            yield "" if sentence in said else sentence
 
 
 def _unknown_commits(move: PlayedMove) -> Iterator[Text]:

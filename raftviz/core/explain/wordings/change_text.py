@@ -1,6 +1,6 @@
 """Choose the wording of a change, and fill it with the values of its event."""
 
-from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.findings.copies import is_retry, known_entries
@@ -18,19 +18,17 @@ from raftviz.core.explain.wordings.entry_words import (
     distinct_entries_words,
     quoted_command,
 )
-from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import duration_words
+from raftviz.core.sim.wordings.unsent import UNSENT
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import ClientRequest, ClientResponse, carries_data
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, needing, paragraph, say, split_reason
-from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
@@ -101,7 +99,12 @@ class ChangeText:
             and self._request is not None
         ):
             return self._voice.tell(self._of_client(self._request))
-        return self._voice.tell(self.worded(self.wording.past))
+        sentence = self._voice.tell(self.worded(self.wording.past))
+        return (
+            sentence.without("terms")
+            if "current_term" in self.change.record.after.unknown
+            else sentence
+        )
 
     @property
     def clause(self) -> Clause | None:
@@ -140,6 +143,7 @@ class ChangeText:
             self._meaning is MilestoneKind.TIE
             and count_text.concludes(moment)
             and guarantees_hold(moment)
+            and count_text.is_split_for_good(change, moment)
         ):
             return say("No candidate could get a <majority>.")
         match change.kind:
@@ -158,34 +162,22 @@ class ChangeText:
     @property
     def saving(self) -> Clause | None:
         """Whether a vote or new entries are on the disk at the moment. None if this could reveal a bug."""
-        change, moment = self.change, self._moment
+        change = self.change
         is_vote = change.kind in (Kind.VOTE, Kind.OWN_VOTE)
-        if not (is_vote or change.kind in (Kind.APPEND, Kind.COPY)) or hides_rules(moment):
+        if not (is_vote or change.kind in (Kind.APPEND, Kind.COPY)):
             return None
-
-        def has_it(data: Persistent) -> bool:
-            if is_vote:
-                return (data.current_term, data.voted_for) == (change.term, change.value)
-            return log_holds(data.log, change.entries[-1].index, change.entries[-1].term)
-
-        disk = moment.history.host_at(moment.branch, change.record.part, moment.count).disk
-        if has_it(disk.durable):
-            verb = words.SAVED
-        elif any(has_it(write.persistent) for write in disk.writes):
-            verb = words.SAVING
-        elif moment.history.is_recording:
+        if not (verb := count_text.saving_words(change, self._moment, change.record.part)):
             return None
-        else:
-            verb = words.UNSAVED
         entries = "the new entries" if change.entries[1:] else "the new entry"
         return Clause(change.servers, verb + ("{its} <vote>{s}" if is_vote else entries))
 
     @property
     def _short_reason(self) -> Clause | None:
         change, because, reasons = self.change, self.change.because, self.wording.reasons
+        is_secret = change.kind is Kind.DELETION and self._moment.secrecy.hides_conclusions
         if change.kind is Kind.COMMIT:
             text = count_text.commit_count(change, self._moment)
-        elif not (because and reasons):
+        elif not (because and reasons) or is_secret:
             return None
         elif because.reason in reasons and because.template == because.reason.sentence:
             template = reasons[because.reason]
@@ -203,12 +195,18 @@ class ChangeText:
         """Return the wording, and the values that only this wording needs."""
         change, moment, because, usual = self.change, self._moment, self.change.because, self._usual
         match change.kind:
+            case _ if because and because.wording == UNSENT.get(because.reason):
+                return _UNTOLD, {}
             case Kind.WIN if because and because.reason is why.STAY_LEADER:
                 return words.KEPT_LEADERSHIP, {}
             case Kind.WIN if count := count_text.exact_votes(change, moment):
                 return usual, {"votes": needing("roles", counted(len(count.agreed), "vote"))}
             case Kind.WIN:
                 return words.UNCOUNTED_WIN, {}
+            case Kind.REPEATED_VOTE if (
+                change.source and (voter := change.record.before) and voter.unknown
+            ):
+                return WORDINGS[Kind.VOTE], {"candidate": self._voice.names(change.source)}
             case Kind.REDIRECT if isinstance(self._message, ClientRequest):
                 return usual, {"command": quoted_command(self._message.command.text)}
             case Kind.APPEND if is_retry(change):
@@ -244,12 +242,17 @@ class ChangeText:
                     change.server.log.slice_with_compacted(index, index), change.term
                 )
                 return usual, {"entries": named or say("{index:entry}", index=index)}
+            case kind if kind in SAVES:
+                if count_text.saving_words(change, moment, change.record.part) != words.SAVED:
+                    return WORDINGS[Kind.FINISHED_WRITE], {}
             case Kind.DECISION if because and self._message:
                 if because.reason in words.OF_DECISIONS and carries_data(self._message):
                     named = distinct_entries_words(known_entries(change.record), change.term)
                     return words.KNOWN_ENTRIES if named else _UNTOLD, {"entries": named}
+                if because.reason is why.HEAR_HEARTBEAT and not change.record.flights:
+                    return words.UNANSWERED_HEARTBEAT, {}
                 return words.OF_DECISIONS.get(because.reason, _UNTOLD), {}
-        lacks_message = not change.source and change.kind in (*UNSEEN, Kind.INSTALL)
+        lacks_message = not change.source and change.kind in (*UNSEEN - SAVES, Kind.INSTALL)
         return _UNTOLD if lacks_message or change.kind is Kind.REDIRECT else usual, {}
 
     def _of_client(self, number: int) -> Clause:

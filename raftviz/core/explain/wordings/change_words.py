@@ -173,6 +173,7 @@ NEW_MEMBERS = Wording(
 CATCH_UP = Wording("{me} appended missing entries")
 MAJORITY = Wording("{me} appended {entries}[, which {are} now on a <majority>]")
 KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
+UNANSWERED_HEARTBEAT = Wording("{me} received the <heartbeat> of {other}, which had no entries")
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
 SKIPPED_REPEATS = Wording("{me} <committed> {entries}, but recognized {repeats} and skipped {them}")
 DOUBTFUL_COMMIT = Wording(

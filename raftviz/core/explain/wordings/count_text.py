@@ -2,12 +2,11 @@
 
 from collections.abc import Collection
 
-from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import Change, ChangeKind
 from raftviz.core.explain.findings.copies import holders, is_uncounted_copy
 from raftviz.core.explain.findings.guarantees import guarantees_hold, has_secret_bug, may_cite
-from raftviz.core.explain.wordings.entry_words import (
-    entries_words,
-)
+from raftviz.core.explain.wordings.change_words import SAVED, SAVING, UNSAVED
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.milestones import MilestoneKind, counting_server
 from raftviz.core.sim.fault_reasons import DECIDED, PANIC
@@ -17,10 +16,10 @@ from raftviz.core.sim.moment_counts import event_counts, has_own_rule, hides_rul
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
-from raftviz.core.sim.split_vote import split_votes
+from raftviz.core.sim.split_vote import awaits_votes, split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
-from raftviz.raft.server import Follower
+from raftviz.raft.server import Follower, Persistent
 from raftviz.system.plurals import counted
 
 
@@ -50,9 +49,17 @@ def _decided(change: Change, moment: Moment, what: Counted) -> QuorumCount | Non
     return count if count and count.agreed else None
 
 
+def is_split_for_good(change: Change, moment: Moment) -> bool:
+    """Return whether the running servers have voted, and no changed rule can still let a candidate win."""
+    after = _after(change, moment)
+    return not (after.network.breaks_rules or after.history.needs_own_rules or awaits_votes(after))
+
+
 def split_vote_words(change: Change, moment: Moment) -> Phrase:
-    """Say how many votes each candidate had."""
+    """Say how many votes each candidate had. While the result is open, only name the candidates."""
     votes = split_votes(moment.history, moment.branch, change.number + 1)
+    if not is_split_for_good(change, moment):
+        return say("{who} competed for the <votes>.", who=moment.naming.mentions(votes))
     counts = joined(
         ", ",
         (
@@ -130,7 +137,9 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     # The sentence stays below the stage while further copies arrive.
     template = "By then, {servers} had"
     template += " the last one" if change.entries[1:] else " it"
-    saving = _saving_leader(change, moment) if concludes(moment) else ()
+    # A leader can send entries while it still writes them (dissertation §10.2.1).
+    is_saving = concludes(moment) and saving_words(change, moment, change.source) == SAVING
+    saving = [change.source] if is_saving else []
     template += ", but {saving} was still saving it." if saving else "."
     count = copy_count(change, moment, servers)
     # A leader does not count the copies of an entry from an earlier term (§5.4.2).
@@ -151,12 +160,32 @@ def copies_words(change: Change, moment: Moment, kind: MilestoneKind | None) -> 
     )
 
 
-def _saving_leader(change: Change, moment: Moment) -> tuple[int, ...]:
-    """Return the sender of the entries, if it still writes the last one to its disk (dissertation §10.2.1)."""
-    host, last = hosts_at(moment).get(change.source), change.entries[-1]
-    if not (host and host.disk.writes and host.server.log.term_at(last.index) == last.term):
-        return ()
-    return () if log_holds(host.disk.durable.log, last.index, last.term) else (host.id,)
+def saving_words(change: Change, moment: Moment, server: int) -> str:
+    """Return whether the entries, vote or term of a change would survive a server's crash, as the start of a clause.
+
+    Return an empty text if this is unknown, or if it could reveal a bug.
+    """
+    host = hosts_at(moment).get(server)
+    if not host or hides_rules(moment) or "recovered" in moment.history.own_rules:
+        return ""
+
+    def survives(written: Persistent) -> bool:
+        # The bugs that never save a value write it, and drop it in a crash.
+        data = known_cluster(moment, server).rules.recovered(written) or written
+        if change.entries:
+            return log_holds(data.log, change.entries[-1].index, change.entries[-1].term)
+        if change.kind is ChangeKind.SAVED_SNAPSHOT:
+            return data.log.snapshot_index >= change.value
+        if change.kind is ChangeKind.SAVED_TERM:
+            return data.current_term == written.current_term
+        is_current = change.kind is ChangeKind.SAVED_VOTE or written.current_term == change.term
+        return is_current and data.voted_for == change.value
+
+    if survives(host.disk.durable):
+        return SAVED
+    if any(survives(write.persistent) for write in host.disk.writes):
+        return SAVING
+    return "" if moment.history.is_recording else UNSAVED
 
 
 def loss_words(change: Change, moment: Moment) -> Phrase:
@@ -225,7 +254,7 @@ def commit_count(change: Change, moment: Moment) -> Phrase:
 
 def commit_rule(change: Change, moment: Moment) -> Phrase:
     """Say why the counted majority is enough (§5.4.2), if the leader has followed this rule."""
-    because = change.because
+    because = change.because if change.term else None  # A recording can lack the term.
     if not because or because.template != because.reason.sentence or has_secret_bug(moment):
         return NOTHING_SAID
     template = "This entry is from the current <term> {term}"
