@@ -1,0 +1,230 @@
+"""Waves, moves and stories tell what has really changed, also with each built-in bug."""
+
+import re
+from contextlib import suppress
+
+import pytest
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.wave_text import wave_text
+from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.explain.wordings import change_words, count_text
+from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
+from raftviz.core.reference.catalogue import CHANGES
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.moves import last_move, moves_until, rests
+from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.variants import EnableVariant
+from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.tools.search.verdict.story import open_story
+from tests.core.changes import oracle
+from tests.core.session.stepped_runs import led, presses, random_steps
+from tests.core.sim.move_campaign import any_move, random_session
+from tests.core.sim.whiteboards import board, play
+
+DISK_BUGS = (
+    "vote_never_saved", "log_never_saved", "term_never_saved", "vote_not_persisted", "log_not_persisted",
+    "saves_only_for_new_term", "vote_saved_before_term",
+)  # fmt: skip
+
+ACTIONS = (
+    "partition S1; request x=1 to S1; timeout S2", "request x=2 to S2", "heal",
+    "compact S2; crash S3; restart S3; timeout S3",
+)  # fmt: skip
+"""A leader is replaced, and loses its entry."""
+
+MOVES = (
+    "elect S1 with S2 S3 S4; request x=1 to S1; copy S1 -> S2 S3 S4; request x=2 to S1; copy S1 -> S2; "
+    "elect S3 with S2 S4 S5; request x=3 to S3; copy S3 -> S1 S2 S4; crash S4; restart S4; compact S3; "
+    "copy S3 -> S5; request x=4 to S3; elect S1 with S2 S4; copy S3 -> S5; elect S2 with S1 S4; "
+    "request x=5 to S2; copy S2 -> S1 S3 S4"
+)
+
+
+def scripted_steps(bug="", options="disk=0ms"):
+    session = led("", options)
+    if bug:
+        session.dispatch(EnableVariant(bug))
+    for actions in ACTIONS:
+        for action in actions.split(";"):
+            first = session.count
+            yield play(session, action), first
+        for first in presses(session, 6):
+            yield session, first
+
+
+def scripted_moves(bug=""):
+    session = board()
+    if bug:
+        session.dispatch(EnableVariant(bug))
+    for move in MOVES.split(";"):
+        first = session.count
+        with suppress(ActionError):  # With a bug, a server can fail to become the leader.
+            play(session, move)
+        if (played := last_move(session.moment)).first >= first:
+            yield played
+
+
+def ended_moves(session):
+    return [move for move in moves_until(session.moment) if rests(move.end)]
+
+
+def counterexample(bug):
+    """Return the stored moves in which a bug does harm, if it has any."""
+    if not (story := stored_verdict((bug,)).story):
+        return []
+    session = open_story(story)
+    session.go_to_end()
+    return ended_moves(session)
+
+
+def untold_by_wave(facts, claims, phrase):
+    """Return the facts that a wave omits, apart from those that follow from its claims."""
+    told = set(claims)
+    for server, words in oracle.statements(phrase):
+        told |= {(server, "term", int(term)) for term in re.findall(r"term (\d+)", words)}
+    for server, kind, value in claims:
+        if kind in ("crash", "restart"):
+            told |= {fact for fact in facts if fact[0] == server}
+        elif kind in ("commit", "known commit", "snapshot") and value:
+            kinds = "commit", "known commit"
+            told |= {(server, kind, index) for kind in kinds for index in range(value + 1)}
+            told |= {fact for fact in facts if fact[:2] == (server, "commit index")}
+    # A refusal, a rejection or a repeated question changes no state, so a step can pass it.
+    return {fact for fact in facts - told if {"refusal", "rejection", "again"}.isdisjoint(fact)}
+
+
+def wave_faults(steps, seen):
+    """Yield the faults of the captions. Add the kinds of their claims to ``seen``."""
+    for session, first in steps:
+        point = shown_point(session, session.told_moment)
+        wave = session.wave_of(session.told_moment)
+        # A harm or an argument also tells earlier events.
+        looks_back = point.headline.violation or point.headline.argument
+        phrase = wave_text(wave) if wave and looks_back else point.phrase
+        facts = oracle.facts_of(session.branch.records(first, session.count))
+        claims = oracle.claims_of(phrase) if wave else set()
+        seen.update(kind for _, kind, _ in claims)
+        if false := oracle.false_claims(claims, facts):
+            yield "false", false, str(phrase)
+        if untold := untold_by_wave(facts, claims, phrase):
+            yield "untold", untold, str(phrase)
+        for server, verb, what in oracle.saving_claims(phrase) if wave else ():
+            seen.add(verb)
+            if verb != oracle.true_verb(session, wave, server, what):
+                yield "saving", {(server, verb, what)}, str(phrase)
+
+
+def move_faults(moves):
+    """Yield the faults in the results of moves, and in their stories for a spectator and for S2."""
+    for move in moves:
+        before, end = moment_after(move.end, move.first), move.end
+        facts = oracle.facts_of(record for _, record in move.records)
+        # A leader can commit what an earlier leader has committed, and a crash has its own words for a loss.
+        main = {
+            (server, kind, value)
+            for server, kind, value in facts
+            if kind in ("win", "step down", "deletion", "commit")
+            and (server, "crash", None) not in facts
+            if kind != "commit"
+            or value > before.committed.last_index_in(end.state.hosts[server].server.log)
+        }
+        texts = {
+            "move": moment_headline(end, []).phrase,
+            "story": move_text(before, end, is_decisive=True),
+            "own story": move_text(before, end, is_decisive=False, you=2),
+        }
+        for name, phrase in texts.items():
+            claims = oracle.claims_of(phrase, you=2)
+            if false := oracle.false_claims(claims, facts):
+                yield f"false {name}", false, str(phrase)
+            told = {(server, kind.removeprefix("known ")) for server, kind, _ in claims}
+            if untold := {fact for fact in main if fact[:2] not in told}:
+                yield f"untold {name}", untold, str(phrase)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 20), marks=pytest.mark.long)])
+def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
+    seen = set()
+    assert not [fault for seed in seeds for fault in wave_faults(random_steps(seed), seen)]
+    only_with_bugs = {"kept vote", "lost vote", "commit index"}
+    assert seen == {*oracle.PREDICATES, "saved", "still saving"} - only_with_bugs
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "bug", ["", "wins: votes >= 2", "leader_stays_in_higher_term", "follower_deletes_uncommitted"]
+)
+def test_moves_and_stories_are_true_and_tell_the_main_changes(bug):
+    assert not [*move_faults(scripted_moves(bug))]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(7))
+def test_random_moves_and_their_stories_are_true(seed):
+    assert not [*move_faults(ended_moves(random_session(seed, choose=any_move)))]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("bug", CHANGES)
+def test_waves_are_true_with_each_bug(bug):
+    assert not [*wave_faults(scripted_steps(bug), set())]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("bug", CHANGES)
+def test_moves_and_stories_are_true_with_each_bug(bug):
+    faults = [*move_faults(counterexample(bug) or scripted_moves(bug))]
+    if bug == "keeps_entries_after_conflict":
+        # A known gap: ``deleted_entries`` finds nothing while the last entry of a log stays.
+        assert [(fault.split()[0], facts) for fault, facts, _ in faults] == [
+            ("untold", {(1, "deletion", 1)})
+        ] * 3
+    else:
+        assert not faults
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", DISK_BUGS)
+def test_a_slow_disk_has_saved_only_what_survives_a_crash(bug):
+    assert not [*wave_faults(scripted_steps(bug, "disk=20ms"), set())]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("disk", ["disk=0ms", "disk=20ms"])
+@pytest.mark.parametrize("bug", ["vote_never_saved", "log_not_persisted", "no_log_check"])
+def test_a_hidden_bug_gets_no_claim_about_saving(bug, disk):
+    session = led(f"variant-on {bug}; timeout S2", disk)
+    session.history.hidden_variants = frozenset({bug})
+    waves = (session.wave_of(session.told_moment) for _ in presses(session, 12))
+    told = " ".join(str(wave_text(wave)) for wave in waves if wave)
+    assert "appended" in told
+    assert not re.search("sav(e|ing)|stored? .* disk", told)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [Kind.STEP_DOWN, Kind.VOTE, Kind.COPY, Kind.DELETION, Kind.COMMIT])
+def test_the_comparison_finds_a_change_that_a_wave_does_not_tell(monkeypatch, kind):
+    monkeypatch.setitem(WORDINGS, kind, Wording("{me} waited"))
+    assert "untold" in (fault for fault, *_ in wave_faults(scripted_steps(), set()))
+
+
+@pytest.mark.slow
+def test_the_comparison_finds_a_wrong_verb_in_each_kind_of_text(monkeypatch):
+    monkeypatch.setitem(WORDINGS, Kind.DELETION, WORDINGS[Kind.ELECTION])
+    faults = *wave_faults(scripted_steps(), set()), *move_faults(scripted_moves())
+    assert {fault for fault, *_ in faults} == {
+        fault + text
+        for fault in ("false", "untold")
+        for text in ("", " move", " story", " own story")
+    }
+
+
+@pytest.mark.parametrize("verb", [change_words.SAVED, change_words.SAVING, change_words.UNSAVED])
+def test_the_comparison_finds_a_false_claim_about_saving(monkeypatch, verb):
+    monkeypatch.setattr(count_text, "saving_words", lambda *_: verb)
+    faults = wave_faults(scripted_steps("vote_never_saved"), set())
+    assert "saving" in (fault for fault, *_ in faults)

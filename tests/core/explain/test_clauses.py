@@ -1,0 +1,71 @@
+"""How clauses agree with their servers, are joined, and lose their reasons."""
+
+import pytest
+
+from raftviz.core.explain.wordings.clauses import Clause, Voice, join_clauses, shared
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.sentences import say, split_reason
+
+VOICE = Voice(STANDARD_NAMING, you=5)
+
+
+def by(server, predicate, **values):
+    return Clause((server,), "{me} " + predicate, values)
+
+
+@pytest.mark.parametrize(
+    ("servers", "text"),
+    [
+        ([1], "S1 saves its vote."),
+        ([2, 1], "S1 and S2 save their votes."),
+        ([5], "You save your vote."),
+    ],
+)
+def test_a_shared_clause_agrees_with_its_servers(servers, text):
+    clauses = shared(by(server, "{saves|save} {its} vote{s}") for server in servers)
+    assert str(VOICE.tell(*clauses)) == text
+
+
+def test_clauses_with_different_values_are_not_shared():
+    assert len(shared(by(server, "is in {term}", term=server) for server in (1, 2))) == 2
+
+
+@pytest.mark.parametrize(
+    ("clauses", "text"),
+    [
+        ([by(1, "won"), by(1, "sent"), by(1, "crashed")], "S1 won, sent, and crashed."),
+        ([by(1, "asked"), by(2, "voted"), by(1, "won")], "S1 asked. S2 voted. S1 won."),
+        ([by(1, "won, <because> it asked"), by(1, "sent")], "S1 won, because it asked. It sent."),
+        (
+            [by(1, "won, <because> {other} voted", other=VOICE.names(2)), by(1, "sent")],
+            "S1 won, because S2 voted. S1 sent.",
+        ),
+        ([], ""),
+    ],
+)
+def test_clauses_keep_their_order_and_a_clear_subject(clauses, text):
+    assert str(VOICE.tell(*clauses)) == text
+
+
+def test_a_semicolon_joins_clauses_with_different_subjects():
+    joined = join_clauses([VOICE.phrase(by(1, "asked")), VOICE.phrase(by(2, "voted"))])
+    assert (str(joined), joined.servers) == ("S1 asked; S2 voted", {1, 2})
+
+
+@pytest.mark.parametrize(
+    "template", ["S1 won, <because> {other} voted.", "S1 won[, <because> {other} voted]."]
+)
+def test_a_reason_takes_its_servers_with_it(template):
+    fact, reason = split_reason(say(template, other=VOICE.names(2)))
+    assert (str(fact), fact.servers, str(reason), reason.servers) == (
+        "S1 won.",
+        set(),
+        "S2 voted",
+        {2},
+    )
+
+
+def test_the_text_of_a_command_is_no_reason():
+    sentence = say("S1 appended {command}.", command="x, because y")
+    fact, reason = split_reason(sentence)
+    assert (fact, str(reason)) == (sentence, "")
