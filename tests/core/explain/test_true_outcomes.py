@@ -102,8 +102,9 @@ def test_a_split_vote_counts_no_vote_of_the_future():
     session = played(TWO_CANDIDATES)
     chronicle = Chronicle(session.milestones, session.branch)
     chronicle.lines(session.moment)
-    ((text, _),) = split_lines(chronicle, moment_after(session.moment, 4))
-    assert "1 vote each" in text
+    earlier = moment_after(session.moment, 4)
+    assert not split_lines(chronicle, earlier)
+    assert chronicle.lines(earlier)[-1].text == "S1 and S2 competed for the votes."
 
 
 @pytest.mark.parametrize("is_recorded", [False, True])

@@ -11,7 +11,6 @@ from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAV
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import ROUTINE_REASONS, changes_between, rank
 from raftviz.core.changes.detection import UNSEEN
-from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.events.outcomes import headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
@@ -21,6 +20,7 @@ from raftviz.core.explain.wordings.clauses import (
     finished,
     shared,
 )
+from raftviz.core.explain.wordings.count_text import split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import (
@@ -34,6 +34,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.sentences import Phrase, paragraph
@@ -112,8 +113,12 @@ def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
     else:
         is_tie = milestone and milestone.kind is MilestoneKind.TIE
         yield from _of_server(changes, moment, wave.end, None if is_tie else milestone)
-        if milestone and is_tie:
-            yield finished(milestone_words(milestone, moment).sentence)
+        # The last free voter can complete a split vote by becoming a candidate itself.
+        joins = any(change.kind is Kind.ELECTION for change in changes)
+        if is_tie or (
+            joins and record.part in split_votes(moment.history, moment.branch, number + 1)
+        ):
+            yield finished(split_vote_words(changes[0], moment))
 
 
 def _is_known(record: Record) -> bool:

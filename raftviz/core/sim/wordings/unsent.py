@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
-from raftviz.core.sim.events import Flight
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
