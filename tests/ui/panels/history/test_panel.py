@@ -141,9 +141,9 @@ def test_the_line_of_a_violation_opens_to_the_contradiction(shared_window):
 def test_the_steps_of_an_earlier_write_unfold_and_fold(shared_window):
     person = shared_window.open(played(TWO_WRITES))
     before, cursor = rows(person), person.session.cursor
-    click_row(person, row_with(person, "x=1, and committed"), "link")
+    click_row(person, row_with(person, "committed x=1"), "link")
     assert sum("x=1" in row.text for row in rows(person)) == 5
-    line = row_with(person, "x=1, and committed")
+    line = row_with(person, "committed x=1")
     QTest.keySequence(focus(person, line), "Shift+Return")
     assert (rows(person), person.session.cursor) == (before, cursor)
 
@@ -159,7 +159,7 @@ def test_a_long_run_lists_its_earlier_lines_on_request(shared_window):
 def test_a_long_run_lists_the_displayed_time(shared_window):
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 100))
     person.window.controller.seek(100_000)
-    assert "learned of the commit" in present(person).text
+    assert "is committed" in present(person).text
 
 
 @pytest.mark.slow
