@@ -296,9 +296,8 @@ class Caption(QFrame):
     def _place_quiet_line(self, sentences: list[str], area: QRect) -> int:
         """Show the steps, and whole sentences below or beside them. Return the number of these sentences."""
         steps, point = self.steps, self.point
-        steps.show_decision(
-            None if self._is_on_slide else self._decision, self.rest.font(), area.width()
-        )
+        has_steps = not self._is_on_slide and area.height() >= self.rest.fontMetrics().height()
+        steps.show_decision(self._decision if has_steps else None, self.rest.font(), area.width())
         steps.move(area.topLeft())
         boxes = [
             area.adjusted(0, steps.height(), 0, 0),

@@ -159,6 +159,12 @@ def test_the_texts_keep_their_size_at_every_width(qtbot: QtBot) -> None:
     assert len(sizes) == 1
 
 
+def test_the_steps_stay_inside_below_a_long_headline(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    band.show_point(StagePoint(Headline("word " * 200, ""), NO_SUBJECT, band.point.explained))
+    assert band.steps.isHidden() or band.rect().contains(band.steps.geometry())
+
+
 def test_a_line_is_complete_or_hidden(qtbot: QtBot) -> None:
     band, decision = band_with_refusal(qtbot, 1_400)
     texts = set()
