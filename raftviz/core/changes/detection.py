@@ -3,15 +3,15 @@
 Neither the simulation nor the checker uses them. If a recording lacks a field, this field has no change.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable
 
 from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.actions.types import RestoreBackup, Wipe
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Lost, Wrote
+from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
-from raftviz.core.sim.history import Record
+from raftviz.core.sim.history import Part, Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -70,17 +70,16 @@ HEARTBEAT_IDS = frozenset({why.SEND_HEARTBEAT.id, why.HEAR_HEARTBEAT.id, why.NOT
 _ROLES = {Leader: Kind.WIN, Candidate: Kind.ELECTION, PreCandidate: Kind.PRE_ELECTION}
 _STATUSES = {"crashed": Kind.CRASH, "stopped": Kind.SHUTDOWN, "paused": Kind.PAUSE}
 
-_Found = Iterator[tuple[Kind, tuple[Entry, ...], int]]
+_Found = Iterable[tuple[Kind, tuple[Entry, ...], int]]
 """The kinds of changes, each with its entries and its value."""
 
 
 def changes_of(record: Record, number: int = -1) -> list[Change]:
     """Return all that an event has changed. The changes remember its ``number``, if the caller needs it."""
-    who = (record.part,)
-    changes = [
-        Change(kind, number, record, who, record.find(*_REASONS.get(kind, ())), entries, value)
-        for kind, entries, value in _of_state(record)
-    ]
+    who, changes = (record.part,), []
+    for kind, entries, value in _of_state(record):
+        because = record.find(*_REASONS.get(kind, ()))
+        changes.append(Change(kind, number, record, who, because, entries, value))
     for because in record.because:
         reason = because.reason.id
         if reason not in HEARTBEAT_IDS and all(known.because is not because for known in changes):
@@ -90,15 +89,15 @@ def changes_of(record: Record, number: int = -1) -> list[Change]:
 
 
 def kinds_of(record: Record) -> set[Kind]:
-    """Return the kinds of an event's changes."""
-    return {change.kind for change in changes_of(record)}
+    """Return the kinds of an event's changes, without those that only a recorded reason shows."""
+    return {kind for kind, _, _ in _of_state(record)}
 
 
 def shown_state(server: Server) -> tuple[object, ...]:
     """Return the state of a server, without what a leader notes about its followers."""
     role, log = server.role, server.log
     return (
-        Leader if isinstance(role, Leader) else role,
+        Leader if type(role) is Leader else role,
         (server.current_term, server.voted_for),
         (log.snapshot_index, log.last_index, log.last_term),
         (server.commit_index, server.last_applied),
@@ -108,10 +107,16 @@ def shown_state(server: Server) -> tuple[object, ...]:
 def _of_state(record: Record) -> _Found:
     event, before, after = record.event, record.before, record.after
     if type(event) is Lost:
-        yield Kind.LOST_MESSAGE, (), 0
-    elif isinstance(before, Host) and isinstance(after, Host):
-        yield from _of_host(record, before, after)
-    elif isinstance(after, Client):
+        return [(Kind.LOST_MESSAGE, (), 0)]
+    if not (isinstance(before, Host) and isinstance(after, Host)):
+        return _of_client_or_network(before, after)
+    if type(event) is Delivered and before.server is after.server and before.status is after.status:
+        return ()  # Most events are heartbeats, so they skip the comparisons.
+    return _of_host(record, before, after)
+
+
+def _of_client_or_network(before: Part | None, after: Part | None) -> _Found:
+    if isinstance(after, Client):
         old, new = before.operation if isinstance(before, Client) else None, after.operation
         if old and new and old != new:
             yield Kind.RETRY if new.attempts > old.attempts else Kind.DETAIL, (), 0
@@ -134,21 +139,21 @@ def _of_host(record: Record, before: Host, after: Host) -> _Found:
     if old is new or (old.log is new.log and shown_state(old) == shown_state(new)):
         return
     unknown = before.unknown | after.unknown
-    knows_log = unknown.isdisjoint(("log", "entries"))
+    has_new_log = old.log is not new.log and unknown.isdisjoint(("log", "entries"))
     knows_vote = unknown.isdisjoint(("current_term", "voted_for"))
     found = [*_forgotten(old, new)] if knows_vote else []
     if not interruption:
         found += () if "role" in after.unknown else _of_role(old, new)
         found += _of_vote(record, old, new) if knows_vote else ()
-        log = [*_of_log(old, new)] if knows_log else []
+        log = [*_of_log(old, new)] if has_new_log else []
         commit = [] if "commit_index" in unknown else [*_of_commit(record, old, new)]
         # A commit can let a leader append the next change of the members.
         commits_first = record.has(why.LEADER_COMMITS) and new.commit_index <= old.log.last_index
         found += commit + log if commits_first else log + commit
-        if knows_log and old.log.snapshot_index != new.log.snapshot_index:
+        if has_new_log and old.log.snapshot_index != new.log.snapshot_index:
             kind = Kind.INSTALL if record.has(*_REASONS[Kind.INSTALL]) else Kind.SNAPSHOT
             found.append((kind, (), new.log.snapshot_index))
-    elif knows_log and (lost := deleted_entries(old, new)):
+    elif has_new_log and (lost := deleted_entries(old, new)):
         found.insert(0, (Kind.LOST_ENTRIES, lost, 0))
     yield from found
     if not found and shown_state(old) != shown_state(new):

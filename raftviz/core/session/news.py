@@ -188,8 +188,8 @@ def _has_effect(last: Record, moment: Moment) -> bool:
 
 
 def _changes_state(record: Record, moment: Moment) -> bool:
-    event, before, kinds = record.event, record.before, kinds_of(record)
-    if kinds and (not kinds <= UNSEEN or (record.part > 0 and is_notable(record))):
+    event, before = record.event, record.before
+    if not kinds_of(record) <= UNSEEN or (record.part > 0 and is_notable(record)):
         return True
     if not isinstance(event, Delivered):
         return False
