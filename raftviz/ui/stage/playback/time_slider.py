@@ -329,6 +329,8 @@ class TimeSlider(QWidget):
             painter.setPen(QColor(color.on_fill))
             for start, end, _, texts in parts:
                 room = QRectF(start + 7, top, end - start - 12, height)
+                if room.isEmpty():
+                    continue
                 for box in taken:
                     if box.intersects(room) and box.center().x() < room.center().x():
                         room.setLeft(box.right() + 4)

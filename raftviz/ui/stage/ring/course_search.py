@@ -98,6 +98,7 @@ def best_course(
     return way, +met
 
 
+@lru_cache(maxsize=256)  # While tokens take turns, most of their neighbors keep their courses.
 def _taken(way: Way, other: Way, time_us: float) -> _Table | None:
     """Return the places that another token takes in each step. On the same lane, tokens keep their order."""
     look, face, lane = way.look, other.look.token, other.look.lane
@@ -112,7 +113,8 @@ def _taken(way: Way, other: Way, time_us: float) -> _Table | None:
     parts, course = start + gain * _PLACES, other.course or other.look.stretch
     around = (parts + gain * _AROUND) * (len(course) - 1)
     places = np.interp(around, _PLACES[: len(course)], course)
-    taken: _Table = np.maximum(*covered[np.rint(places * _SAMPLES).astype(int)])
+    rows = covered.take(np.rint(places * _SAMPLES).astype(int), axis=0)
+    taken: _Table = np.maximum(rows[0], rows[1])
     taken[abs(parts - 0.5) > 0.5 + gain] = 0
     if not way.rate or lane != look.lane:
         return taken
@@ -133,8 +135,10 @@ def _covered(
     xs, ys = _points(lane, *stretch, STEPS).T
     points = _points(other, 0.0, 1.0, _SAMPLES)
     depth = np.minimum(wide - abs(xs - points[:, :1]), high - abs(ys - points[:, 1:]))
+    if depth.max() <= 0:
+        return None
     covered: _Table = np.ceil(depth + _TOUCH * (depth > _GAP - 1)).clip(0, 255).astype(np.uint8)
-    return covered if covered.any() else None
+    return covered
 
 
 @lru_cache(maxsize=512)
