@@ -11,14 +11,7 @@ from typing import Any
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import read_members
-from raftviz.raft.sentences import (
-    Phrase,
-    Text,
-    about_entries,
-    about_servers,
-    needing,
-    say,
-)
+from raftviz.raft.sentences import Phrase, Text, about_entries, about_servers, needing, say
 from raftviz.raft.state_machine import command_words, named_command, session_limit
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed

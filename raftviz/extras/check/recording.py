@@ -22,12 +22,7 @@ from raftviz.core.recordings.server_changes import encode_host_delta
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.host import Disk
 from raftviz.core.sim.partial_state import PartlyKnownHost
-from raftviz.extras.check.message_text import (
-    action_text,
-    decision_text,
-    is_known,
-    message_text,
-)
+from raftviz.extras.check.message_text import action_text, decision_text, is_known, message_text
 from raftviz.extras.check.playing_times import FLIGHT_US, LONG_PAUSE_US, TimedEvent, timed_events
 from raftviz.extras.check.report import Finding, Severity
 from raftviz.extras.check.shown_state import ShownState

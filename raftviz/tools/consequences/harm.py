@@ -12,11 +12,7 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
 from raftviz.tools.consequences import clock_attempts, move_attempts
-from raftviz.tools.consequences.attempts import (
-    Attempt,
-    has_quorum,
-    possible_voters,
-)
+from raftviz.tools.consequences.attempts import Attempt, has_quorum, possible_voters
 from raftviz.tools.consequences.future import Future
 
 MOST_ACTIONS = 7

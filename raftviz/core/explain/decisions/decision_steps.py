@@ -15,9 +15,7 @@ from raftviz.core.explain.decisions.decision_replay import DecisionReplay, RuleC
 from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, RESULT_WORDS, Checks
 from raftviz.core.explain.decisions.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.explain.findings.guarantees import has_secret_bug
-from raftviz.core.explain.wordings.clauses import (
-    subject_name,
-)
+from raftviz.core.explain.wordings.clauses import subject_name
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.moment_counts import known_cluster

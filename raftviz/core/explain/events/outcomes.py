@@ -24,12 +24,7 @@ from raftviz.core.explain.moves.side_results import afterword
 from raftviz.core.explain.wordings.action_text import naming_targets
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import (
-    Voice,
-    as_sentence,
-    join_clauses,
-    shared,
-)
+from raftviz.core.explain.wordings.clauses import Voice, as_sentence, join_clauses, shared
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.explain.wordings.retry_text import client_retry_sentence, retry_sentence

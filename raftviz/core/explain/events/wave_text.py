@@ -14,20 +14,11 @@ from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.events.outcomes import headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import (
-    Clause,
-    Voice,
-    finished,
-    shared,
-)
+from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
 from raftviz.core.explain.wordings.count_text import split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import (
-    Milestone,
-    MilestoneKind,
-    milestone_at,
-)
+from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.retries import REQUESTS, request_of
 from raftviz.core.session.waves import Wave, only_saves
 from raftviz.core.sim.events import Lost

@@ -20,12 +20,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import NotLeader
-from raftviz.raft.state_machine import (
-    SESSION_EXPIRED,
-    Machine,
-    SeatsMachine,
-    passenger_of,
-)
+from raftviz.raft.state_machine import SESSION_EXPIRED, Machine, SeatsMachine, passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 

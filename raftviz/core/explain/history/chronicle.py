@@ -26,12 +26,7 @@ from raftviz.core.explain.history.chronicle_lines import (
     milestone_line,
 )
 from raftviz.core.session.milestone_index import Milestones
-from raftviz.core.session.milestones import (
-    Milestone,
-    MilestoneKind,
-    Weight,
-    covered_milestones,
-)
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record

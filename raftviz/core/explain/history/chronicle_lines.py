@@ -14,11 +14,7 @@ from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.wordings.action_text import act_sentence
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
-from raftviz.core.session.milestones import (
-    Milestone,
-    MilestoneKind,
-    Weight,
-)
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.waves import Wave, wave_at, wave_reach
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED

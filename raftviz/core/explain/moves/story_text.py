@@ -17,12 +17,7 @@ from raftviz.core.explain.moves.titles import loses_message, move_title
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import (
-    Clause,
-    Voice,
-    finished,
-    shared,
-)
+from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS

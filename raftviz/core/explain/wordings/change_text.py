@@ -10,14 +10,8 @@ from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words,
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings import count_text
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
-from raftviz.core.explain.wordings.clauses import (
-    Clause,
-    Voice,
-)
-from raftviz.core.explain.wordings.entry_words import (
-    distinct_entries_words,
-    quoted_command,
-)
+from raftviz.core.explain.wordings.clauses import Clause, Voice
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.clients.client_names import is_named_after

@@ -7,9 +7,7 @@ import attrs
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.wordings.clauses import (
-    Clause,
-)
+from raftviz.core.explain.wordings.clauses import Clause
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.session.news import matters
 from raftviz.core.session.retries import is_repeated

@@ -12,14 +12,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitives import (
-    Drawing,
-    Figure,
-    Stroke,
-    Typeface,
-    rounded,
-    segment,
-)
+from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, rounded, segment
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
 

@@ -15,11 +15,7 @@ from raftviz.core.explain.pages.page import MAX_LINKS_SHOWN, ExplanationPage, Pa
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.pages.repetitions import without_repetitions
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.selection import (
-    PickedEvent,
-    PickedViolation,
-    Subject,
-)
+from raftviz.core.session.selection import PickedEvent, PickedViolation, Subject
 from raftviz.core.session.session import Session
 from raftviz.core.sim.events import Acted, Woke
 from raftviz.core.sim.history import Moment

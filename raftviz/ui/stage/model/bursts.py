@@ -13,12 +13,7 @@ from raftviz.core.explain.wordings.message_words import message_words
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.ui.stage.model.messages import (
-    MessageState,
-    message_state,
-    shown_messages,
-    shown_term,
-)
+from raftviz.ui.stage.model.messages import MessageState, message_state, shown_messages, shown_term
 from raftviz.ui.stage.model.ring import RingOccupants, ring_occupants
 from raftviz.ui.stage.model.state import StageState, outlined, stage_state
 

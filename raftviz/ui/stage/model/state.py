@@ -38,12 +38,7 @@ from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.kept_details import DetailId, KeptDetails
 from raftviz.ui.stage.model.ring_order import Order, Regrouping, ring_at
-from raftviz.ui.stage.model.servers import (
-    ServerState,
-    Surroundings,
-    seen_state,
-    server_state,
-)
+from raftviz.ui.stage.model.servers import ServerState, Surroundings, seen_state, server_state
 from raftviz.ui.stage.model.sides import SideState, side_states
 from raftviz.ui.stage.model.tallies import Tally, tallies_at
 

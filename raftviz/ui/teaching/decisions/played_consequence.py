@@ -6,9 +6,7 @@ The window, slides and homework pages all show the result.
 
 import attrs
 
-from raftviz.core.explain.wordings.clauses import (
-    Voice,
-)
+from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor

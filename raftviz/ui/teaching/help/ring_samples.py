@@ -19,14 +19,7 @@ from raftviz.ui.stage.ring.group_areas import GroupArea, GroupsSign
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.layout_types import SideArea
-from raftviz.ui.stage.ring.message_data import (
-    Dots,
-    LaneSign,
-    LossSign,
-    MessageLook,
-    TokenTile,
-    Way,
-)
+from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, TokenTile, Way
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 from raftviz.ui.stage.ring.token_faces import token_face, with_badges

@@ -40,16 +40,10 @@ from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.page_passages import is_lasting, line_of, work_sentence
-from raftviz.teaching.lessons.sharing.shared_run import (
-    Prediction,
-    SharedRun,
-    ShareError,
-)
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.base.theme.primitives import (
-    Drawing,
-)
+from raftviz.ui.base.theme.primitives import Drawing
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look

@@ -41,10 +41,7 @@ from raftviz.raft.server import Follower, Leader
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_of
 from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
 from raftviz.ui.stage.model.cards.heads import RowHead, head_of
-from raftviz.ui.stage.model.cards.known_commits import (
-    known_commit,
-    read_indexes,
-)
+from raftviz.ui.stage.model.cards.known_commits import known_commit, read_indexes
 from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
 from raftviz.ui.stage.model.cards.notes import (
     Lines,

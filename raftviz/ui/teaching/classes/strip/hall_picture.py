@@ -10,12 +10,7 @@ from shiboken6 import delete
 
 from raftviz.core.explain.captions.point import StagePoint, shown_point
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
-from raftviz.teaching.classes.slide_text import (
-    CAPTION_SCALE,
-    SlideText,
-    slide_text,
-    step_number,
-)
+from raftviz.teaching.classes.slide_text import CAPTION_SCALE, SlideText, slide_text, step_number
 from raftviz.teaching.classes.stop_pages import longest_log
 from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.blocks import Prose

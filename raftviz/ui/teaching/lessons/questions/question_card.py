@@ -20,12 +20,7 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import PictureForm
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.answer_forms import AnswerForm, ListForm, NumberForm, choice_button
-from raftviz.ui.base.widgets.buttons import (
-    CodeButton,
-    OptionButton,
-    link_button,
-    push_button,
-)
+from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, link_button, push_button
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.decisions.cards import verdict_label
