@@ -146,7 +146,7 @@ def move_faults(moves):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 20), marks=pytest.mark.long)])
+@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 50), marks=pytest.mark.long)])
 def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
     seen = set()
     assert not [fault for seed in seeds for fault in wave_faults(random_steps(seed), seen)]

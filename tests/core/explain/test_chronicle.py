@@ -227,7 +227,7 @@ def test_a_majority_that_is_still_saving_is_not_said_to_be_counted():
     moment = last_moment(session, MilestoneKind.MAJORITY)
     assert moment.last.after.disk.writes
     text = str(sentence(moment))
-    assert "is now on a majority" in text
+    assert "reached a majority" in text
     assert "The leader knows only of confirmed copies" in text
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.events.outcomes import event_headline, headline
+from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Record
@@ -59,7 +59,7 @@ def test_a_second_copy_of_a_request_names_its_entry() -> None:
             and record.event.flight.message == flight.message
         )
     )
-    assert "already had y=7" in event_headline(session.moment).sentence
+    assert "already had y=7" in headline(session.moment.last, STANDARD_NAMING).sentence
 
 
 def test_the_headline_does_not_mention_sending_if_the_leader_waits_for_responses() -> None:

@@ -8,7 +8,6 @@ from collections.abc import Iterable
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import MINOR_REASONS
 from raftviz.core.changes.detection import changes_of
@@ -24,8 +23,10 @@ from raftviz.core.explain.moves.side_results import afterword
 from raftviz.core.explain.wordings.action_text import naming_targets
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Voice, as_sentence, join_clauses, shared
+from raftviz.core.explain.wordings.change_words import KNOWN_ENTRIES
+from raftviz.core.explain.wordings.clauses import Clause, Voice, as_sentence, join_clauses, shared
 from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
+from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.explain.wordings.retry_text import client_retry_sentence, retry_sentence
 from raftviz.core.explain.wordings.sent_requests import announced_commit
@@ -146,6 +147,10 @@ def headline(record: Record, naming: Naming) -> Headline:
         return Headline(because.phrase, section)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
+    if because.reason is why.HEAR_HEARTBEAT and (known := known_entries(record)):
+        values = {"entries": distinct_entries_words(known)}
+        sentence = Voice(naming).tell(Clause((record.part,), KNOWN_ENTRIES.past, values))
+        return Headline(sentence, "§5.3")
     if because.reason in (why.SEND_HEARTBEAT, why.RESEND_ENTRIES) and (
         sent := _sent_requests(record, naming)
     ):
@@ -302,26 +307,19 @@ def event_headline(moment: Moment) -> Headline:
         return Headline(retry, "§5.1")
     return (
         _unknown_commit(moment, record)
-        or _answer(moment, record)
+        or _refusal(moment, record)
         or _heartbeat_headline(moment, record)
         or headline(_with_needed_votes(moment, record), moment.naming)
     )
 
 
-def _answer(moment: Moment, record: Record) -> Headline | None:
-    """If a server refuses its vote, or already has the entries of a request, say so as a wave does."""
-    because = _main_reason(record) if record.because else None
-    if because and because.reason is why.HEAR_HEARTBEAT and known_entries(record):
-        known = Change(Kind.DECISION, moment.count - 1, record, (record.part,), because)
-        return Headline(ChangeText(known, moment).sentence, "§5.3")
+def _refusal(moment: Moment, record: Record) -> Headline | None:
+    """If a server refuses its vote, say so in the words of a wave."""
     for change in changes_of(record, moment.count - 1):
-        if (
-            change.kind is Kind.REFUSAL
-            and because
-            and change.because == because
-            and (text := ChangeText(change, moment)).clause
-        ):
-            return Headline(text.with_reason.of_kind(because.reason.id), _section(because))
+        if change.kind is Kind.REFUSAL and change.because == (because := _main_reason(record)):
+            text = ChangeText(change, moment)
+            if text.clause:
+                return Headline(text.with_reason.of_kind(because.reason.id), _section(because))
     return None
 
 

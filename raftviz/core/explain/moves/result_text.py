@@ -62,7 +62,7 @@ def move_result(move: PlayedMove) -> MoveResult:
     return next(_MoveTeller(move).results())
 
 
-def with_step_down(result: MoveResult, step_down: MoveResult, moment: Moment) -> MoveResult:
+def _with_step_down(result: MoveResult, step_down: MoveResult, moment: Moment) -> MoveResult:
     """Tell both in their order. Within an event, a leader steps down first, unless it commits its own removal."""
     number, record = step_down.number, moment.branch[step_down.number]
     # A change on several servers has the number of its first event.
@@ -112,7 +112,7 @@ class _MoveTeller:
         if not (moment.secrecy.hides_conclusions or has_secret_bug(moment)):
             step_downs = [*map(self._told, self._of_kind(Kind.STEP_DOWN))]
             for result in self._main_results():
-                yield with_step_down(result, step_downs[0], moment) if step_downs else result
+                yield _with_step_down(result, step_downs[0], moment) if step_downs else result
             yield from step_downs
             yield from self._quiet_results()
         yield from self._heartbeat()

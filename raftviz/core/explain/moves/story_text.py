@@ -294,10 +294,11 @@ class _StoryTeller:
             # After a wrong answer, followers can commit different entries up to the same one.
             having = holders(commit.entries[0], self._after, self._after.count)
             same = tuple(having.intersection(commit.servers)) or commit.servers
+            yield from self._step_downs(commit)
             yield self._told(replace(commit, servers=same))
 
     def _step_downs(self, change: Change) -> Iterator[Clause]:
-        """Tell that a leader has stepped down, before it gives up its entries."""
+        """Tell that a leader has stepped down, before it follows another leader."""
         for step_down in self._of_kind(Kind.STEP_DOWN):
             if step_down.record.part in change.servers and step_down.term <= change.term:
                 yield self._told(step_down)

@@ -171,7 +171,7 @@ NEW_MEMBERS = Wording(
     "{me} {decides|decide} that the cluster consists of {members}",
 )
 CATCH_UP = Wording("{me} appended missing entries")
-MAJORITY = Wording("{me} appended {entries}[, which {are} now on a <majority>]")
+MAJORITY = Wording("{me} appended {entries}[, which thereby reached a <majority>]")
 KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
 UNANSWERED_HEARTBEAT = Wording("{me} received the <heartbeat> of {other}, which had no entries")
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
