@@ -148,6 +148,66 @@ WORDINGS = {
     Kind.BACK_OFF: Wording("after the rejection{s} by {me}, {other} went back to {index:entry}"),
 }
 
+LABELS = {
+    Kind.CRASH: "crashes",
+    Kind.SHUTDOWN: "shuts down",
+    Kind.RESTART: "restarts",
+    Kind.PAUSE: "pauses",
+    Kind.RESUME: "resumes",
+    Kind.UNKNOWN_STATUS: "state unknown",
+    Kind.DISK_REPLACED: "loses its disk",
+    Kind.LOST_VOTE: "forgets its vote",
+    Kind.LOST_ENTRIES: "loses entries",
+    Kind.PRE_ELECTION: "times out",
+    Kind.ELECTION: "starts <term> {term}",
+    Kind.TERM: "moves to <term> {term}",
+    Kind.VOTE: "votes for {other}",
+    Kind.REPEATED_VOTE: "votes again",
+    Kind.KEPT_VOTE: "keeps its old vote",
+    Kind.REFUSAL: "refuses",
+    Kind.PRE_REFUSAL: "refuses",
+    Kind.GIVE_UP: "gives up",
+    Kind.WIN: "wins[ <term> {term}]",
+    Kind.STEP_DOWN: "steps down",
+    Kind.COPY: "appends",
+    Kind.REJECTION: "rejects",
+    Kind.DELETION: "deletes",
+    Kind.COMMIT: "commits #{index}",
+    Kind.KNOWN_COMMIT: "marks #{index} committed",
+    Kind.SNAPSHOT: "snapshot",
+    Kind.INSTALL: "installs",
+    Kind.FINISHED_WRITE: "writes",
+    **dict.fromkeys(
+        (Kind.SAVED_ENTRIES, Kind.SAVED_SNAPSHOT, Kind.SAVED_VOTE, Kind.SAVED_TERM), "saved"
+    ),
+}
+"""The words beside the mark of a change in a diagram."""
+
+LABELS_OF_DECISIONS = {
+    why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
+    why.IGNORE_REJECTION: "ignored",
+    extensions.IGNORE_VOTE_REQUEST: "ignored",
+    extensions.IGNORE_REMOVED: "ignored",
+    why.HOLD_COMMIT: "no commit",
+}
+
+MISSING_LABELS = {
+    Kind.WIN: "does not win",
+    Kind.STEP_DOWN: "stays leader",
+    Kind.DELETION: "deletes nothing",
+    Kind.COMMIT: "no commit",
+    Kind.ELECTION: "no election",
+    Kind.VOTE: "no vote",
+    Kind.APPEND: "appends nothing",
+    Kind.COPY: "appends nothing",
+    Kind.KNOWN_COMMIT: "no commit",
+    Kind.LOST_VOTE: "keeps its vote",
+    Kind.TERM: "keeps its term",
+}
+"""The words for a change that happens only in the other one of two diagrams."""
+
+COPIES_LABEL, UNSAVED_LABEL = "copies", "not saved"
+
 OF_DECISIONS = {
     why.FOLLOW_LEADER: Wording("{me} recognized {other} as the <leader>"),
     why.HEAR_HEARTBEAT: Wording("{me} answered the <heartbeat> of {other}, which had no entries"),

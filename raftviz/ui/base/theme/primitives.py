@@ -9,6 +9,7 @@ from math import inf
 from typing import Literal, Protocol
 
 import msgspec
+from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import Box
 
@@ -140,3 +141,18 @@ def polylines(*lines: Iterable[Point], size: float = 1.0, at: Point = (0, 0)) ->
 def polygon(points: Iterable[Point], size: float = 1.0, at: Point = (0, 0)) -> Contour:
     """Return a closed line, with the arguments of ``polylines``."""
     return *polylines(points, size=size, at=at), ("close",)
+
+
+def shifted(drawing: Drawing, dx: float, dy: float) -> Drawing:
+    """Return a drawing that is moved to the right by ``dx``, and down by ``dy``."""
+    for primitive in drawing:
+        if isinstance(primitive, Label):
+            yield replace(primitive, x=primitive.x + dx, y=primitive.y + dy)
+            continue
+        steps = []
+        for name, *numbers in primitive.contour:
+            # Each step begins with a point. Only a curve has a second one.
+            for at in range(len(numbers) if name in ("quad", "close") else 2):
+                numbers[at] += dy if at % 2 else dx
+            steps.append((name, *numbers))
+        yield replace(primitive, contour=tuple(steps))

@@ -29,6 +29,8 @@ from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small
 BUTTON_CORNER = 9.0
 """The radius in pixels of the corners of a client that contains a button."""
 
+CROWN = (-0.8, 0.62), (-1, -0.5), (-0.42, 0.1), (0, -0.72), (0.42, 0.1), (1, -0.5), (0.8, 0.62)
+
 
 def tick(size: float, at: Point) -> Contour:
     """Return the contour of a check mark. It is 1.15 times as wide as ``size``."""
@@ -43,8 +45,7 @@ def cross(size: float, at: Point) -> Contour:
 def crown(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
     """Draw the crown of a leader. Its outline shows while it is not yet on the leader's disc."""
     colors, half = theme.term(face.color), crown_size(face) / 2
-    right = ((0.42, 0.1), (1, -0.5), (0.8, 0.62))
-    path = polygon((*((-x, y) for x, y in reversed(right)), (0, -0.72), *right), size=half)
+    path = polygon(CROWN, size=half)
     inks = (
         (colors.solid, colors.on_solid) if face.has_crown_inside else (theme.surface, colors.line)
     )

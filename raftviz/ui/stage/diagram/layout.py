@@ -1,0 +1,157 @@
+"""Fit one diagram, or two above each other, on a sheet.
+
+If they do not fit, the layout omits idle lanes, then the least important arrows, and at last the oldest events.
+"""
+
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.columns import columns_of
+from raftviz.ui.stage.diagram.lanes import in_order_of_sides, lane_name, log_columns, longest_text
+from raftviz.ui.stage.diagram.model import CLIENTS, Diagram, DiagramScope
+from raftviz.ui.stage.diagram.placement import Placement
+from raftviz.ui.stage.diagram.selection import MOST_ARROWS, DiagramDraft, select
+from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.visibility import shown_servers
+
+# These lengths are multiples of the text size.
+_TILE_WIDTHS = 3.4, 5.0
+FOLD_WIDTH, LINE_HEIGHT, RULER_HEIGHT, TITLE_SCALE = 1.1, 1.45, 1.7, 1.1
+_LEAST_PITCH, _MOST_PITCH, _LABEL_ROW, _ROLE_WIDTH = 2.85, 6.5, 2.1, 7.0
+
+_MOST_IDLE = 7
+"""In a larger cluster, only the servers that take part have lanes."""
+
+_MOST_MARKS = 36
+
+
+@attrs.frozen
+class DiagramPanel:
+    """One diagram on a sheet: its title bar with the ``lines`` of its text, its ruler, and its parts."""
+
+    title: Box
+    lines: tuple[str, ...]
+    ruler: Box
+    places: Placement
+
+
+@attrs.frozen
+class DiagramSheet:
+    """The placed diagrams. If their lanes need more than the given height, ``height`` is larger."""
+
+    panels: tuple[DiagramPanel, ...]
+    borders: tuple[float, ...]
+    """Where the past and each sentence end."""
+    log_columns: range
+    width: float
+    height: float
+    sizes: DiagramSizes
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether the sheet shows only the end of what was asked for."""
+        return any(panel.places.diagram.is_cut for panel in self.panels)
+
+
+def lay_out(
+    drafts: Sequence[DiagramDraft], width: float, height: float, sizes: DiagramSizes
+) -> DiagramSheet:
+    """Return the fullest diagrams in which no label covers another one. A very narrow sheet has no panels."""
+    tried: list[list[Diagram]] = []
+    for diagrams in _ever_smaller(drafts):
+        if diagrams not in tried and (sheet := _sheet(diagrams, width, height, sizes)):
+            return sheet
+        tried.append(diagrams)
+    return DiagramSheet((), (), range(0), width, height, sizes)
+
+
+def _ever_smaller(drafts: Sequence[DiagramDraft]) -> Iterator[list[Diagram]]:
+    most, is_story = (
+        max(len(diagram.marks) for diagram in select(drafts, 0)),
+        bool(drafts[0].scope.stops),
+    )
+    for arrows in range(MOST_ARROWS, 1 if is_story else 3, -2) if most <= _MOST_MARKS else ():
+        yield select(drafts, arrows)
+        if is_story and arrows + 2 < MOST_ARROWS:
+            yield select(drafts, arrows + 2, has_causes=False)
+    if is_story and most <= _MOST_MARKS:
+        yield select(drafts, 0, has_causes=False)
+    most = min(most, _MOST_MARKS)
+    while most := most * 3 // 4:
+        since = [draft.marks[-most].number if draft.marks[most:] else 0 for draft in drafts]
+        for arrows in (MOST_ARROWS, MOST_ARROWS // 2, 2)[: 3 if most < 6 else 2]:
+            yield select(drafts, arrows, since, has_causes=not is_story)
+    yield select(drafts, 0, [draft.scope.end.count - 1 for draft in drafts])
+
+
+def _sheet(
+    diagrams: list[Diagram], width: float, height: float, sizes: DiagramSizes
+) -> DiagramSheet | None:
+    font, scope, logs = sizes.font, diagrams[0].scope, log_columns(diagrams)
+    texts = [_title_lines(diagram.scope, width, sizes) for diagram in diagrams]
+    titles = [(len(lines) * LINE_HEIGHT + 0.45) * font if lines else 0 for lines in texts]
+    busy = set[int]().union(*(diagram.lanes for diagram in diagrams))
+    above = (1.0 if CLIENTS in busy else _LABEL_ROW) * font
+    bracket = any(diagram.scope.awaited is not None for diagram in diagrams) * LINE_HEIGHT * font
+    margins = RULER_HEIGHT * font + above + _LABEL_ROW * font + bracket
+    key = 1.1 * font * bool(logs)
+    room = (height - sum(titles) - key) / len(diagrams) - margins
+    lanes = sorted({*busy, *shown_servers(scope)})
+    if (
+        busy
+        and not scope.servers
+        and (len(lanes) > _MOST_IDLE + 1 or (len(lanes) - 1) * _LEAST_PITCH * font > room)
+    ):
+        lanes = sorted(busy)
+    lanes = in_order_of_sides(lanes, diagrams[0])
+    gaps = max(1, len(lanes) - 1)
+    pitch = min(max(room / gaps, _LEAST_PITCH * font), _MOST_PITCH * font)
+    names = (lane_name(scope.end, lane) + " you" * (0 < lane == scope.you) for lane in lanes)
+    left = min(max(sizes.words(name).w for name in ("time →", *names)), width / 5) + font
+    tile = min(
+        max(sizes.words(longest_text(diagrams, logs)).w / font + 0.3, _TILE_WIDTHS[0]),
+        _TILE_WIDTHS[1],
+    )
+    right = width - font * (len(logs) * tile + 2 * FOLD_WIDTH if logs else _ROLE_WIDTH)
+    for looseness in (1.0, 0.75, 0.55):
+        if not (columns := columns_of(diagrams, left, right, sizes, looseness)):
+            continue
+        panels, top = [], 0.0
+        for diagram, xs, lines, title in zip(
+            diagrams, columns.positions, texts, titles, strict=True
+        ):
+            ruler = Box(left, top + title, right - left, RULER_HEIGHT * font)
+            area = Box(left, ruler.y + ruler.h, ruler.w, above + gaps * pitch + _LABEL_ROW * font)
+            ys = {lane: area.y + above + at * pitch for at, lane in enumerate(lanes)}
+            places = Placement(diagram, xs, ys, area, pitch, sizes)
+            if not places.is_complete:
+                break
+            panels.append(DiagramPanel(Box(0, top, width, title), lines, ruler, places))
+            top = area.y + area.h + bracket
+        else:
+            return DiagramSheet(
+                tuple(panels), columns.borders, logs, width, round(top + key, 3), sizes
+            )
+    return None
+
+
+def text_start(scope: DiagramScope, sizes: DiagramSizes) -> float:
+    """Return where the text begins in a title bar, after the symbol and the title."""
+    return sizes.typeface.width(scope.title, sizes.font * TITLE_SCALE, bold=True) + 3.2 * sizes.font
+
+
+def _title_lines(scope: DiagramScope, width: float, sizes: DiagramSizes) -> tuple[str, ...]:
+    if not (scope.title or scope.text):
+        return ()
+    lines, room = [""], width - text_start(scope, sizes) - sizes.font / 2
+    for part in sizes.typeface.line_parts(scope.text):
+        if (
+            sizes.typeface.width((lines[-1] + part).rstrip(), sizes.font * TITLE_SCALE, bold=True)
+            > room
+        ):
+            lines.append("")
+            room = width - 2.5 * sizes.font
+        lines[-1] += part
+    return tuple(map(str.rstrip, lines))

@@ -1,0 +1,235 @@
+"""Turn the changes of an event into one mark."""
+
+from collections.abc import Iterable, Sequence
+
+import attrs
+
+from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import rank
+from raftviz.core.explain.findings.member_changes import change_between, members_after
+from raftviz.core.explain.findings.receipts import receipt_in, receipts_at, tickets_for_one_seat
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.harms.harm import NO_HARM, Harm
+from raftviz.core.explain.wordings.change_words import (
+    LABELS,
+    LABELS_OF_DECISIONS,
+    MISSING_LABELS,
+    UNSAVED_LABEL,
+)
+from raftviz.core.properties.properties import ELECTION_SAFETY, harmful
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.log import Entry
+from raftviz.raft.reasons import WIN_ELECTION
+from raftviz.raft.sentences import say
+from raftviz.raft.server import Leader
+from raftviz.system.text_rules import elided
+from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
+from raftviz.ui.stage.diagram.model import CLIENTS, DiagramScope, EventMark
+from raftviz.ui.stage.diagram.visibility import shown_kinds
+
+ELECTIONS = Kind.ELECTION, Kind.PRE_ELECTION
+
+_ALWAYS = {
+    *INTERRUPTIONS, *ELECTIONS, Kind.WIN, Kind.STEP_DOWN, Kind.DELETION, Kind.COMMIT, Kind.APPEND,
+    Kind.INSTALL, Kind.SNAPSHOT, Kind.LOST_VOTE, Kind.LOST_ENTRIES,
+}  # fmt: skip
+"""The other kinds have a mark only in the events that matter most."""
+
+_TILES = Kind.DELETION, Kind.APPEND, Kind.COPY
+
+_MOST_LABELS, _LONGEST_TILE, _LONGEST_TICKET = 2, 9, 22
+
+
+def entry_label(entry: Entry) -> str:
+    """Return the text on the small tile of an entry."""
+    return elided(tile_text(entry), _LONGEST_TILE) or NO_OP
+
+
+def shown_harm(scope: DiagramScope, moment: Moment) -> Harm:
+    """Return what is red at a moment of a scope."""
+    return NO_HARM if moment.secrecy.hides_harm else harm_at(moment, scope.violations)
+
+
+class MarkMaker:
+    """Makes the marks of a scope."""
+
+    def __init__(self, scope: DiagramScope) -> None:
+        self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
+        violations = () if scope.end.secrecy.hides_harm else harmful(scope.violations)
+        self.violations = [found for found in violations if found.event < scope.end.count]
+        self._harm = shown_harm(scope, scope.end)
+        twice = tickets_for_one_seat(receipts_at(scope.end)) if self.violations else ()
+        self.torn = {receipt.number for receipt in (*self._harm.receipts, *twice)}
+        self.harmed_at = {found.event: found.event for found in self.violations}
+        """For each red event, the event that has made it a part of a harm."""
+        for found in self.violations:
+            if found.property is ELECTION_SAFETY and found.earlier >= 0:
+                self.harmed_at.setdefault(found.earlier, found.event)
+
+    def mark(self, number: int, changes: Sequence[Change]) -> EventMark | None:
+        """Return the mark of an event, or None if it needs none."""
+        scope, record = self._scope, self._end.branch[number]
+        if record.part <= 0:
+            return self._ticket(number) if Kind.RESPONSE in self._shown else None
+        is_key, harmed_at = (
+            number in (scope.focus, scope.awaited),
+            self.harmed_at.get(number, NEVER),
+        )
+        shown = [
+            change
+            for change in sorted(changes, key=rank)
+            if change.kind in self._shown and self._is_followed(change)
+        ]
+        told = [change for change in shown if self._is_marked(change)]
+        others = [change for change in shown if change.kind in LABELS and change.kind not in SAVES]
+        missing = ""
+        if number == scope.focus and scope.instead is not None:
+            same = {(change.kind, change.value, change.entries) for change in scope.instead}
+            differing = [
+                it for it in (*told, *others) if (it.kind, it.value, it.entries) not in same
+            ]
+            told += [change for change in differing[:1] if change not in told]
+            missing = "" if differing else self._missing_label(record, changes)
+        if (
+            not told
+            and missing in ("", UNSAVED_LABEL)
+            and (is_key or harmed_at < NEVER or number in scope.causes)
+        ):
+            told = others[:1]
+        words = ", ".join(
+            dict.fromkeys(filter(None, (*map(self._label, told[:_MOST_LABELS]), missing)))
+        )
+        if not told:
+            has_dot = is_key or (harmed_at < NEVER and not self.torn)
+            return (
+                EventMark(number, record.part, Kind.DETAIL, 0, words, "", harmed_at)
+                if has_dot
+                else None
+            )
+        main = next((change for change in told if change.kind is Kind.DELETION), told[0])
+        entry = (scope.entry or main.entries[0]) if main.kind in _TILES else None
+        term = (entry.term if entry else main.term) if self._end.secrecy.shows_terms else 0
+        return EventMark(
+            number,
+            record.part,
+            main.kind,
+            term,
+            words,
+            self._tile(main, entry) if entry else "",
+            harmed_at,
+        )
+
+    def _missing_label(self, record: Record, changes: Sequence[Change]) -> str:
+        """Say what a server has not done at the focus, unlike in the other run or before it responds."""
+        theirs = {change.kind for change in self._scope.instead or ()} & self._shown
+        own = {
+            Kind.COMMIT if it.kind is Kind.KNOWN_COMMIT and Kind.COMMIT in theirs else it.kind
+            for it in changes
+        }
+        if missing := (theirs - own) & MISSING_LABELS.keys():
+            return MISSING_LABELS[min(missing)]
+        host = record.after
+        is_unsaved = isinstance(host, Host) and host.server.persistent != host.disk.durable
+        return (
+            UNSAVED_LABEL if is_unsaved and self._scope.shows_disks and self._shown >= SAVES else ""
+        )
+
+    def _is_followed(self, change: Change) -> bool:
+        return not (self._scope.entry and change.entries) or self._scope.entry in change.entries
+
+    def _is_marked(self, change: Change) -> bool:
+        if change.number >= self._scope.quiet_from:
+            return change.kind in (Kind.APPEND, Kind.COMMIT, Kind.WIN, *INTERRUPTIONS)
+        if change.kind is Kind.DECISION:
+            return bool(change.because and change.because.reason in LABELS_OF_DECISIONS)
+        if change.kind in SAVES:
+            return self._scope.shows_disks and change.kind in LABELS
+        return change.kind in _ALWAYS or (
+            change.kind is Kind.COPY and self._scope.entry is not None
+        )
+
+    def _label(self, change: Change) -> str:
+        template = LABELS.get(change.kind, "")
+        before = change.record.before
+        has_led = isinstance(before, Host) and isinstance(before.server.role, Leader)
+        if (
+            change.kind is Kind.WIN
+            and has_led
+            and not (change.record.has(WIN_ELECTION) or self._end.history.is_recording)
+        ):
+            template = MISSING_LABELS[Kind.STEP_DOWN]
+        elif change.kind is Kind.ELECTION and not self._end.secrecy.shows_terms:
+            template = LABELS[Kind.PRE_ELECTION]
+        elif change.because and Kind.DECISION in self._shown:
+            template = LABELS_OF_DECISIONS.get(change.because.reason, template)
+        phrase = say(
+            template,
+            term=change.term,
+            index=change.value,
+            other=self._end.naming.name(change.source),
+        )
+        if self._end.secrecy.shows_terms:
+            return str(phrase)
+        return str(phrase.without("terms"))
+
+    def _tile(self, change: Change, entry: Entry) -> str:
+        if entry.configuration and change.kind is not Kind.DELETION:
+            before = members_after(self._end, change.server.log, entry.index - 1)
+            return change_between(
+                before, entry.configuration, entry.index, self._end.naming
+            ).labels[0]
+        entries = (entry,) if self._scope.entry else change.entries
+        if len(entries) > 2:
+            return f"#{entries[0].index}–{entries[-1].index}"
+        return ", ".join(map(entry_label, entries))
+
+    def _ticket(self, number: int) -> EventMark | None:
+        receipt = receipt_in(self._end.branch, number)
+        if receipt is None or self._scope.entry not in (None, receipt.entry):
+            return None
+        is_torn = number in self.torn or receipt.command in self._harm.lost
+        harmed_at = self.violations[-1].event if is_torn and self.violations else NEVER
+        return EventMark(
+            number, CLIENTS, Kind.RESPONSE, 0, "", elided(receipt.text, _LONGEST_TICKET), harmed_at
+        )
+
+
+def with_joined_elections(marks: Iterable[EventMark], drawn: set[int]) -> list[EventMark]:
+    """Let the last of a server's repeated elections stand for those at which no arrow is ``drawn``."""
+    joined: dict[int, EventMark] = {}
+    series: dict[int, list[int]] = {}
+    for mark in marks:
+        joined[mark.number] = mark
+        earlier = series.pop(mark.lane, [])
+        if mark.kind in ELECTIONS and mark.number not in drawn:
+            if earlier:
+                del joined[earlier[-1]]
+                joined[mark.number] = attrs.evolve(mark, words=f"{len(earlier) + 1} timeouts")
+            series[mark.lane] = [*earlier, mark.number]
+    return [*joined.values()]
+
+
+def with_joined_tickets(marks: Sequence[EventMark], scope: DiagramScope) -> list[EventMark]:
+    """Let one mark stand for the results that one event has sent. Beside a torn ticket, the others have none."""
+    branch, joined = scope.end.branch, {mark.number: mark for mark in marks}
+    batches: dict[int, list[EventMark]] = {}
+    for mark in marks:
+        if mark.lane == CLIENTS and (sent := branch[mark.number].cause) >= 0:
+            batches.setdefault(sent, []).append(mark)
+    for batch in (batch for batch in batches.values() if batch[1:]):
+        usual = [
+            mark
+            for mark in batch
+            if mark.harmed_at == NEVER
+            and mark.number not in (scope.focus, scope.awaited, *scope.causes)
+        ]
+        for mark in usual:
+            del joined[mark.number]
+        if usual == batch:
+            receipts = filter(None, (receipt_in(branch, mark.number) for mark in batch))
+            noun = "tickets" if all(receipt.passenger for receipt in receipts) else "results"
+            joined[batch[-1].number] = attrs.evolve(batch[-1], tile=f"{len(batch)} {noun}")
+    return [joined[number] for number in sorted(joined)]
