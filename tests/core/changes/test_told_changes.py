@@ -8,7 +8,7 @@ import pytest
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.explain.events.outcomes import moment_headline
-from raftviz.core.explain.events.wave_text import wave_text
+from raftviz.core.explain.events.wave_text import wave_headline
 from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.explain.wordings import change_words, count_text
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
@@ -103,7 +103,7 @@ def wave_faults(steps, seen):
         wave = session.wave_of(session.told_moment)
         # A harm or an argument also tells earlier events.
         looks_back = point.headline.violation or point.headline.argument
-        phrase = wave_text(wave) if wave and looks_back else point.phrase
+        phrase = wave_headline(wave).phrase if wave and looks_back else point.phrase
         facts = oracle.facts_of(session.branch.records(first, session.count))
         claims = oracle.claims_of(phrase) if wave else set()
         seen.update(kind for _, kind, _ in claims)
@@ -200,7 +200,7 @@ def test_a_hidden_bug_gets_no_claim_about_saving(bug, disk):
     session = led(f"variant-on {bug}; timeout S2", disk)
     session.history.hidden_variants = frozenset({bug})
     waves = (session.wave_of(session.told_moment) for _ in presses(session, 12))
-    told = " ".join(str(wave_text(wave)) for wave in waves if wave)
+    told = " ".join(str(wave_headline(wave).phrase) for wave in waves if wave)
     assert "appended" in told
     assert not re.search("sav(e|ing)|stored? .* disk", told)
 

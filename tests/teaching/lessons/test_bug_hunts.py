@@ -243,7 +243,7 @@ class TestExplanationsDuringAHunt:
     def test_a_follower_acknowledges_only_entries_that_it_has_confirmed(self) -> None:
         causes = causes_in_hunt("match_is_current_len", LEADER_COMMITS, 1)
         assert "S1 appended entry 4" in causes
-        assert "S2 acknowledged entry 4" not in causes
+        assert "S2 confirmed entry 4" not in causes
 
     def test_an_old_vote_does_not_belong_to_the_new_term(self) -> None:
         causes = causes_in_hunt("vote_never_reset", REFUSE_VOTE_ALREADY_VOTED, 2)

@@ -33,10 +33,11 @@ from raftviz.core.explain.events.subject import (
     harm_subject,
     subject_of,
 )
-from raftviz.core.explain.events.wave_text import wave_section, wave_text
+from raftviz.core.explain.events.wave_text import wave_headline
 from raftviz.core.explain.findings.still_true import is_still_true
+from raftviz.core.explain.harms.conflicts import violation_since
 from raftviz.core.explain.majorities.argument import Argument
-from raftviz.core.explain.majorities.elections import shown_majorities
+from raftviz.core.explain.majorities.elections import refusal_argument, shown_majorities
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.explain.wordings.count_text import late_votes
 from raftviz.core.explain.wordings.message_words import decision_of
@@ -113,17 +114,18 @@ def _told_wave(
     if blamed_event(explained) is not None:
         point = event_point(explained, violations)
         return attrs.evolve(point, subject=only_named(point))
-    end, main = wave.end, shown_headline(moment_headline(explained, violations), explained)
-    section = wave_section(wave) or main.section
-    told = Headline(wave_text(wave), section)
-    told = shown_headline(told, explained)
-    if main.violation:  # The harm comes first, because a narrow caption omits the end.
-        phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
-        subject = only_named(event_point(explained, violations))
-        return StagePoint(attrs.evolve(main, phrase=phrase), subject, explained)
-    if main.argument:
-        told = attrs.evolve(main, phrase=paragraph(told.phrase, main.phrase))
-        return attrs.evolve(event_point(explained, violations), headline=told)
+    end, told = wave.end, shown_headline(wave_headline(wave), explained)
+    if violation_since(explained.count - 1, explained, violations) or refusal_argument(
+        explained, None
+    ):
+        point = event_point(explained, violations)
+        main = point.headline
+        if main.violation:  # The harm comes first, because a narrow caption omits the end.
+            phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
+            return StagePoint(attrs.evolve(main, phrase=phrase), only_named(point), explained)
+        if main.argument:
+            told = attrs.evolve(main, phrase=paragraph(told.phrase, main.phrase))
+            return attrs.evolve(point, headline=told)
     actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
     indexes = told.phrase.entries
     servers = (actor for actor in actors if actor > 0 and indexes)

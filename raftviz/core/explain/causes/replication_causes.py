@@ -44,7 +44,7 @@ def _acknowledgements(
         if holder == me:
             words = lookup.say("{me} wrote {index:entry} to its disk", me=me, index=index)
         elif _confirms(lookup, event, index):
-            words = lookup.say("{holder} acknowledged {index:entry}", holder=holder, index=index)
+            words = lookup.say("{holder} confirmed {index:entry}", holder=holder, index=index)
         else:
             unconfirmed = True
             words = lookup.say(

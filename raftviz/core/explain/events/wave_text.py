@@ -11,7 +11,7 @@ from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAV
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import ROUTINE_REASONS, changes_between, rank
 from raftviz.core.changes.detection import UNSEEN
-from raftviz.core.explain.events.outcomes import headline, milestone_headline
+from raftviz.core.explain.events.outcomes import Headline, headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
@@ -47,10 +47,12 @@ _TOLD_WITH = {
 """A change needs no clause of its own if its event has one of these changes, whose clauses tell it."""
 
 
-def wave_text(wave: Wave) -> Phrase:
-    """Tell all that a wave has done. The first sentence is its headline."""
+def wave_headline(wave: Wave) -> Headline:
+    """Tell all that a wave has done. The first sentence and the section belong to its most important change."""
     voice, clauses = Voice(wave.end.naming), wave_clauses(wave)
-    return voice.tell(finished(paragraph(voice.tell(*clauses[:1]))), *clauses[1:])
+    phrase = voice.tell(finished(paragraph(voice.tell(*clauses[:1]))), *clauses[1:])
+    has_section = clauses and not wave.end.secrecy.hides_explanations
+    return Headline(phrase, _section(clauses[0]) if has_section else "")
 
 
 def short_wave_text(wave: Wave) -> Phrase:
@@ -71,14 +73,12 @@ def _rank(clause: Clause) -> int:
     return min(map(rank, clause.changes), default=Kind.DETAIL)
 
 
-def wave_section(wave: Wave) -> str:
-    """If a server meets a new leader in the main event, return the section about what it does with its log."""
-    record = wave.main_moment.last
-    if record is None or not record.has(why.FOLLOW_LEADER):
-        return ""
-    reasons = (because.reason for because in record.because)
-    others = (reason for reason in reasons if reason not in (*ROUTINE_REASONS, why.STEP_DOWN))
-    return next((why.cited_sections(reason.section)[0] for reason in others), "")
+def _section(clause: Clause) -> str:
+    for change in clause.changes[:1]:
+        because = change.because or next(iter(change.record.because), None)
+        if change.kind is not Kind.RESEND:
+            return why.cited_sections(because.reason.section)[0] if because else ""
+    return "§5.3"  # Only the requests of a leader remain.
 
 
 def _of_event(number: int, wave: Wave) -> Iterator[Clause]:

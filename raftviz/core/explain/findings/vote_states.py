@@ -1,4 +1,4 @@
-"""Describe the state of each vote in an election: granted, rejected, in flight or lost."""
+"""Describe the state of each vote in an election: granted, refused, in flight or lost."""
 
 from collections.abc import Iterator
 from typing import Literal
@@ -27,7 +27,7 @@ VoteState = Literal["granted", "refused", "coming", "open", "cannot"]
 
 VOTE_STATES: dict[VoteState, str] = {
     "granted": "granted",
-    "refused": "rejected",
+    "refused": "refused",
     "coming": "requested, but the response has not arrived yet",
     "open": "not received yet, but the candidate can ask for it",
     "cannot": "cannot arrive, because the voter has crashed or ignored the request, or because the network "
@@ -96,7 +96,7 @@ class Votes:
         return cls(state, frozenset(asked), frozenset(answered))
 
     def of_voter(self, candidate: Host, voter: int) -> VoteState:
-        """Return whether a vote or pre-vote is granted, rejected, still possible or no longer possible."""
+        """Return whether a vote or pre-vote is granted, refused, still possible or no longer possible."""
         role = votes_of(candidate.server)
         assert role is not None
         if voter in role.granted:
