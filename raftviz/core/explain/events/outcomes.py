@@ -218,21 +218,21 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
         return Headline(_arrival(moment, viewpoint), "")
     if not moment.secrecy.hides_explanations and (move := last_move(moment)):
         return _move_headline(move, [*violations])
-    return _event_headline(moment, violations)
+    return single_event_headline(moment, violations)
 
 
 def _move_headline(move: PlayedMove, violations: list[Violation]) -> Headline:
     """Return the result of a move, or the sentence about its last message while it is still running."""
     moment = move.end
     if not rests(moment) and not isinstance(move.act, Whiteboard):
-        return _event_headline(last_step(moment), violations)
+        return single_event_headline(last_step(moment), violations)
     if shown := violation_since(move.first, moment, violations):
         return violation_headline(moment, shown)
     result = move_result(move)
     if result.sentence:
         told = Headline(result.sentence, result.section, argument=result.argument)
     else:
-        told = _event_headline(moment_after(moment, result.number + 1), ())
+        told = single_event_headline(moment_after(moment, result.number + 1), ())
     # The usual sentence about a withheld commit already says what the leader waits for.
     is_said = not result.sentence and moment.branch[result.number].has(why.HOLD_COMMIT)
     after = "" if is_said else afterword(move, result, told.phrase)
@@ -251,7 +251,8 @@ def explained_count(moment: Moment) -> int:
     return move_result(move).number + 1 if rests(moment) else last_step(moment).count
 
 
-def _event_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
+def single_event_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
+    """Return the sentence about the last event before a moment, even if it is only a part of a move."""
     violation = violation_since(moment.count - 1, moment, violations)
     if violation and not moment.secrecy.hides_harm:
         return violation_headline(moment, violation)

@@ -1,0 +1,120 @@
+"""Say what the marks and arrows of a diagram show, and why it has happened."""
+
+from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.events.outcomes import Headline, single_event_headline
+from raftviz.core.explain.wordings.event_text import event_sentence, flight_words, lost_words
+from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import Moment
+from raftviz.raft.sentences import Text, say
+from raftviz.ui.stage.diagram.exchanges import WAITS_FOR_DISK
+from raftviz.ui.stage.diagram.glyphs import shown_items
+from raftviz.ui.stage.diagram.lanes import lane_name
+from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.model import DiagramScope, MessageArrow
+from raftviz.ui.stage.diagram.placement import PlacedItem, PlacedMark
+
+ONLY_IN_OTHER_RUN = "{sender} sends this response only in the other run."
+STILL_SAVING = "{sender} sends this response only after its disk has saved the change."
+STOPPED_SAVING = (
+    "{sender} stopped before its disk had saved the change, so it never sent this response."
+)
+
+BEGINS_LATER = "Earlier events are left out."
+
+
+def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str:
+    """Return the alternative text of a sheet: a line for each diagram, with its visible events in order."""
+    lines = []
+    for panel in sheet.panels:
+        diagram, scope = panel.places.diagram, panel.places.diagram.scope
+        now = present or scope.end
+        sentences = (
+            f"Message diagram: {scope.title}." if scope.title else "Message diagram.",
+            scope.text,
+            BEGINS_LATER if diagram.is_cut else "",
+            *(f"{item_name(item, now)}." for item in shown_items(panel, now)),
+        )
+        lines.append(" ".join(filter(None, sentences)))
+    return "\n".join(lines)
+
+
+def item_name(item: PlacedItem, now: Moment) -> str:
+    """Return what a mark or an arrow shows, such as “S1: wins term 2”."""
+    if isinstance(item, PlacedMark):
+        mark = item.mark
+        if mark.words:
+            content = f"{mark.words} ({mark.tile})" if mark.tile else mark.words
+        elif mark.tile:
+            content = f"appends {mark.tile}" if mark.lane else mark.tile
+        else:
+            event = event_sentence(now.branch[mark.number], now.naming)
+            return _shown(event.clause, now) or lane_name(now, mark.lane)
+        return f"{lane_name(now, mark.lane)}: {content}"
+    arrow = item.arrow
+    sender, receiver = (lane_name(now, lane) for lane in arrow.lanes)
+    message = _shown(flight_words(arrow.flight, now.naming, sender=False), now)
+    parts = message or f"a message to {receiver}", arrow.note, "lost" if _loss(arrow, now) else ""
+    return f"{sender}: {', '.join(filter(None, parts))}"
+
+
+def explained_event(item: PlacedItem, now: Moment) -> int:
+    """Return the event of a mark, or the event in which the sender of an arrow has decided."""
+    if isinstance(item, PlacedMark):
+        return item.mark.number
+    arrow = item.arrow
+    decision = -1 if arrow.fate == "unsent" else decision_of(now, arrow.flight)
+    return arrow.origin if decision < 0 else decision
+
+
+def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
+    """Say why a mark or an arrow has happened, as far as the secrecy of ``now`` allows."""
+    after = moment_after(now, explained_event(item, now) + 1)
+    reason = _caption(after)
+    if isinstance(item, PlacedMark):
+        harm = shown_headline(single_event_headline(after, scope.violations), after)
+        sentences = reason, str(harm.phrase) if harm.violation else ""
+    elif item.arrow.fate == "unsent":
+        sentences = (
+            _why_unsent(item.arrow, scope).format(sender=lane_name(now, item.arrow.lanes[0])),
+            reason,
+        )
+    else:
+        sentences = reason, _fate(item.arrow, now)
+    return " ".join(filter(None, sentences)) or f"{item_name(item, now)}."
+
+
+def _why_unsent(arrow: MessageArrow, scope: DiagramScope) -> str:
+    if arrow.flight in scope.unsent:
+        return ONLY_IN_OTHER_RUN
+    return STILL_SAVING if arrow.note == WAITS_FOR_DISK else STOPPED_SAVING
+
+
+def _fate(arrow: MessageArrow, now: Moment) -> str:
+    """Say why a message was lost, or what its receiver has done."""
+    if loss := _loss(arrow, now):
+        return _shown(
+            say("The message {lost}.", lost=lost_words(loss.flight, loss.why, now.naming)), now
+        )
+    if arrow.end is None or arrow.end >= now.count:
+        return ""
+    return _caption(moment_after(now, arrow.end + 1))
+
+
+def _loss(arrow: MessageArrow, now: Moment) -> Lost | None:
+    if arrow.end is None or arrow.end >= now.count:
+        return None
+    event = now.branch[arrow.end].event
+    return event if isinstance(event, Lost) else None
+
+
+def _caption(after: Moment) -> str:
+    return str(shown_headline(single_event_headline(after, ()), after).phrase)
+
+
+def _shown(text: Text, now: Moment) -> str:
+    told = Headline(text, "")
+    if not now.secrecy.shows_terms:  # Otherwise, the sentence of the last event would replace it.
+        told = Headline(told.phrase.without("terms"), "")
+    return str(shown_headline(told, now).phrase)
