@@ -18,7 +18,7 @@ from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Candidate, Leader, Persistent, PreCandidate, Server
 
-_ANSWERS = {
+_ONLY_BY_REASON = {
     Kind.REFUSAL: (
         why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_LOG_BEHIND,
         why.REFUSE_VOTE_GOOD_LOG,
@@ -36,9 +36,11 @@ _ANSWERS = {
 }  # fmt: skip
 """The kinds that only a recorded reason shows."""
 
-_KIND_OF_REASON = {reason.id: kind for kind, reasons in _ANSWERS.items() for reason in reasons}
+_KIND_OF_REASON = {
+    reason.id: kind for kind, reasons in _ONLY_BY_REASON.items() for reason in reasons
+}
 
-UNSEEN = frozenset({*_ANSWERS, *SAVES, Kind.DECISION, Kind.LOST_MESSAGE})
+UNSEEN = frozenset({*_ONLY_BY_REASON, *SAVES, Kind.DECISION, Kind.LOST_MESSAGE})
 """The kinds that leave the ``shown_state`` of a server as it was."""
 
 _FOLLOWING = why.STEP_DOWN, why.FOLLOW_LEADER, why.STEP_DOWN_IN_TERM

@@ -2,6 +2,8 @@
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -36,6 +38,7 @@ _WIN = "has_won", "wins_at_once", "quorum"
 _APPEND = "entries_match", "accepts_leader", "keeps_committed"
 _COMMIT = "replicated_index", "leader_commit_index"
 _REFUSAL = _unless("log_is_up_to_date", "may_vote", "accepts_term", "hears_from_leader")
+_REFUSES, _REJECTS = LABELS[ChangeKind.REFUSAL], LABELS[ChangeKind.REJECTION]
 
 _RESULTS = (
     ("candidate in term {term}", _NO_CHECK, why.START_ELECTION, extensions.TAKE_OVER),
@@ -44,10 +47,10 @@ _RESULTS = (
     ("starts no election", _unless("may_start_election"), extensions.HAS_NO_VOTE, extensions.DOES_NOT_CAMPAIGN),
     ("votes for {other}", _if(*_VOTE), why.GRANT_VOTE),
     ("would vote for {other}", _if("hears_from_leader", *_VOTE), extensions.GRANT_PRE_VOTE),
-    ("refuses", _REFUSAL, why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED),
-    ("refuses", _REFUSAL, why.REFUSE_VOTE_LOG_BEHIND, why.REFUSE_VOTE_GOOD_LOG),
-    ("refuses", _REFUSAL, extensions.REFUSE_PRE_VOTE_LEADER, extensions.REFUSE_PRE_VOTE_TERM),
-    ("refuses", _REFUSAL, extensions.REFUSE_PRE_VOTE_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG),
+    (_REFUSES, _REFUSAL, why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED),
+    (_REFUSES, _REFUSAL, why.REFUSE_VOTE_LOG_BEHIND, why.REFUSE_VOTE_GOOD_LOG),
+    (_REFUSES, _REFUSAL, extensions.REFUSE_PRE_VOTE_LEADER, extensions.REFUSE_PRE_VOTE_TERM),
+    (_REFUSES, _REFUSAL, extensions.REFUSE_PRE_VOTE_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG),
     ("waits for more votes", _unless(*_WIN), why.COUNT_VOTE, why.NOTE_REFUSAL),
     ("waits for more pre-votes", _unless("quorum"), extensions.COUNT_PRE_VOTE, extensions.NOTE_PRE_REFUSAL),
     ("becomes leader", _if(*_WIN, "add_vote", "accepts_term"), why.WIN_ELECTION),
@@ -65,8 +68,8 @@ _RESULTS = (
     ("cancels the change", _unless("has_caught_up"), extensions.LEARNER_TOO_SLOW),
     ("accepts", _if(*_APPEND), why.STORE_ENTRIES, why.DELETE_ENTRIES),
     ("accepts", _if("merge_entries", *_APPEND), why.REPLACE_ENTRIES),
-    ("rejects", _unless(*_APPEND), why.REJECT_STALE_LEADER, why.REJECT_COMMITTED),
-    ("rejects", _unless(*_APPEND), why.REJECT_MISSING, why.REJECT_MISMATCH),
+    (_REJECTS, _unless(*_APPEND), why.REJECT_STALE_LEADER, why.REJECT_COMMITTED),
+    (_REJECTS, _unless(*_APPEND), why.REJECT_MISSING, why.REJECT_MISMATCH),
     ("rejects, because it leads this term", _NO_CHECK, why.REJECT_SECOND_LEADER),
     ("goes back to #{index}", _by("back_off"), why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
     ("commits nothing new", _unless(*_COMMIT), why.COUNT_COPY, why.HOLD_COMMIT),

@@ -9,6 +9,8 @@ from collections.abc import Collection, Iterator
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.moment_counts import known_cluster
@@ -90,7 +92,9 @@ class _ServerComparison:
         if own.voted_for not in (0, own.id, old.voted_for) or (
             own.voted_for not in (0, own.id) and not raft.voted_for
         ):
-            yield self._in_raft("refuses", self._wrong_vote(self.cluster[own.voted_for]))
+            yield self._in_raft(
+                LABELS[ChangeKind.REFUSAL], self._wrong_vote(self.cluster[own.voted_for])
+            )
         if not own.voted_for and (_ballot(raft) == _ballot(old) or not self.is_up):
             vote = f"its vote for {name(raft.voted_for)}"
             yield self._in_raft(f"keeps {vote}", f"{self.name} forgot {vote}.")
@@ -140,7 +144,7 @@ class _ServerComparison:
         leader = self.cluster.get(self.own.leader_id, self.own)
         if (missing or extra) and raft == old and self.raft.leader_id != leader.id != self.own.id:
             followed = f"{self.name} followed {name(leader.id)}, the leader of an old term."
-            yield self._in_raft("refuses", followed)
+            yield self._in_raft("rejects the request", followed)
         elif kept := tuple(entry for entry in missing if entry in old):
             yield self._in_raft(f"keeps {distinct_entries_words(kept)}")
         elif stayed := tuple(entry for entry in extra if entry in old):
