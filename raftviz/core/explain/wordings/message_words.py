@@ -166,7 +166,7 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
     """Return what a message says. For heartbeats and their responses, return None."""
     message = flight.message
     if flight.unknown & DECIDING_FIELDS:
-        is_response = isinstance(message, raft.AppendEntriesResponse | raft.RequestVoteResponse)
+        is_response = not isinstance(message, raft.AppendEntriesRequest)
         text = "response" if is_response else raft.message_name(message)
         return MessageWords(text, "response" if is_response else "append")
     match message:
