@@ -6,6 +6,7 @@ Two diagrams share the borders of their sentences, their focus, and the events t
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from itertools import groupby
 
 import attrs
 
@@ -30,11 +31,15 @@ class _Track:
     """Places the events of one diagram from left to right. Labels get ``looseness`` times their width."""
 
     def __init__(self, diagram: Diagram, sizes: DiagramSizes, looseness: float) -> None:
-        self.scope, self.events = diagram.scope, diagram.events
+        self.scope = diagram.scope
+        self.sections = {
+            section: [*events] for section, events in groupby(diagram.events, self.scope.section_of)
+        }
         self._sizes, self._looseness = sizes, looseness
         self._marks = {mark.number: mark for mark in diagram.marks}
         self._arrivals = {arrow.end: arrow for arrow in diagram.arrows}
         self._open = {arrow.origin: arrow for arrow in diagram.arrows if arrow.end is None}
+        self._halves = {number: self._half_widths(number) for number in diagram.events}
         self.positions: dict[int, float] = {}
         self._reached: dict[tuple[int, int], float] = {}
         self.last = self.right = self.overhang = 0.0
@@ -52,7 +57,7 @@ class _Track:
             type(arrow.flight.message),
         ) if arrow else mark and mark.kind
 
-    def _halves(self, number: int) -> tuple[float, float]:
+    def _half_widths(self, number: int) -> tuple[float, float]:
         mark = self._marks.get(number)
         words = self._sizes.words(mark.words).w * self._looseness if mark and mark.words else 0
         return self._sizes.symbol(mark).w / 2, words / 2
@@ -62,7 +67,7 @@ class _Track:
         return (2 * face.half_w * self._looseness if face else 0) + 0.6 * self._sizes.font
 
     def earliest(self, number: int, border: float) -> float:
-        (symbol, words), lane, font = self._halves(number), self.lane(number), self._sizes.font
+        (symbol, words), lane, font = self._halves[number], self.lane(number), self._sizes.font
         x = max(self.last + 0.15 * font, border + 0.9 * font, self._symbol_ends[lane] + symbol)
         if words:
             x = max(x, self._word_ends[lane] + words)
@@ -76,7 +81,7 @@ class _Track:
         return x
 
     def put(self, number: int, x: float) -> None:
-        (symbol, words), lane, font = self._halves(number), self.lane(number), self._sizes.font
+        (symbol, words), lane, font = self._halves[number], self.lane(number), self._sizes.font
         self.positions[number] = self.last = x
         if (arrow := self._arrivals.get(number)) and lane:
             self._reached[arrow.origin, lane] = x
@@ -94,20 +99,24 @@ def columns_of(
     """Return the positions between two edges, or None if the events need more room."""
     tracks = [_Track(diagram, sizes, looseness) for diagram in diagrams]
     borders: list[float] = []
-    border = 0.0
+    border, is_cut = 0.0, any(diagram.is_cut for diagram in diagrams)
     for section in range(max(1, *(len(track.scope.stops) for track in tracks))):
-        for column in _aligned(tracks, section):
+        columns = [*_aligned(tracks, section)]
+        for column in columns:
             x = max(track.earliest(number, border) for track, number in column)
             for track, number in column:
                 track.put(number, max(x, _after_delay(track, number, tracks, sizes)))
-        border = max(border + 1.8 * sizes.font * bool(section), *(track.right for track in tracks))
+        has_number = section > 0 and (bool(columns) or not is_cut)
+        border = max(border + 1.8 * sizes.font * has_number, *(track.right for track in tracks))
         borders.append(border)
+        if border > right - left:
+            return None
     borders[-1] = needed = max(1.0, border, *(track.overhang for track in tracks))
     room, past = right - left, borders[0] if borders[1:] else 0.0
     past_room = min(past * min(room / needed, _MOST_STRETCH), room * _PAST_SHARE)
     if not diagrams[0].has_causes:  # The rest of the past is the decided message and its majority.
         past_room = max(past_room, past)
-    stretch = min((room - past_room) / (needed - past), _MOST_STRETCH)
+    stretch = min((room - past_room) / max(1.0, needed - past), _MOST_STRETCH)
     if stretch < 1 or past_room < past:
         return None
 
@@ -127,9 +136,7 @@ def _after_delay(track: _Track, number: int, tracks: list[_Track], sizes: Diagra
 
 def _aligned(tracks: list[_Track], section: int) -> Iterator[list[tuple[_Track, int]]]:
     """Yield the events of a section in order. Events that are yielded together share their position."""
-    lists = [
-        [at for at in track.events if track.scope.section_of(at) == section] for track in tracks
-    ]
+    lists = [track.sections.get(section, []) for track in tracks]
     focus = tracks[0].scope.focus
     shared = -1 if focus is None else focus
     for number in sorted({at for events in lists for at in events if at <= shared}):

@@ -10,7 +10,7 @@ from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.session.branch_index import Indexes
-from raftviz.core.sim.history import Record
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -27,7 +27,7 @@ _MOST_INDEXED = 3_000
 def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, DiagramScope]:
     """Return both scopes with their first difference as the ``focus``, unless ``yours`` has one."""
     focus = first_difference(yours, rafts) if yours.focus is None else yours.focus
-    if focus is None or focus >= rafts.end.count:
+    if focus is None or focus >= min(yours.end.count, rafts.end.count):
         return yours, rafts
     own, correct = (scope.end.branch[focus] for scope in (yours, rafts))
     shows_disks = _state(own) == _state(correct) and _saving(own) != _saving(correct)
@@ -39,7 +39,8 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
     rivals = [found.event for found in yours.violations if found.property is ELECTION_SAFETY]
     last = yours.section_of(rivals[0]) if rivals else NEVER
 
-    def prepared(scope: DiagramScope, record: Record, other: Record) -> DiagramScope:
+    def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
+        record, other = scope.end.branch[focus], other_end.branch[focus]
         return attrs.evolve(
             scope,
             focus=focus,
@@ -47,11 +48,12 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
             causes=scope.causes | causes | tickets,
             shows_disks=scope.shows_disks or shows_disks,
             instead=tuple(changes_of(other)) if other.part == record.part else None,
+            other_end=other_end,
             unsent=_unsent(record, other),
             quiet_from=scope.stops[last] if last < len(scope.stops) else NEVER,
         )
 
-    return prepared(yours, own, correct), prepared(rafts, correct, own)
+    return prepared(yours, rafts.end), prepared(rafts, yours.end)
 
 
 def first_difference(yours: DiagramScope, rafts: DiagramScope) -> int | None:

@@ -10,7 +10,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.server import Leader, role_name
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
-from raftviz.ui.stage.diagram.marks import shown_harm
 from raftviz.ui.stage.diagram.model import CLIENTS, Diagram
 from raftviz.ui.stage.model.messages import shown_term
 
@@ -81,7 +80,7 @@ def log_columns(diagrams: Sequence[Diagram]) -> range:
         entry for diagram in diagrams for arrow in diagram.arrows for entry in arrow.words.entries
     )
     scope = diagrams[0].scope
-    harm = shown_harm(scope, scope.end)
+    harm = scope.harm
     wanted = [scope.entry.index] if scope.entry else [index for _, index in harm.tiles | harm.gaps]
     has_entries = any(mark.tile or mark.kind is ChangeKind.INSTALL for mark in marks) or any(
         entry.command for entry in carried

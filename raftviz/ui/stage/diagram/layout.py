@@ -4,6 +4,7 @@ If they do not fit, the layout omits idle lanes, then the least important arrows
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 import attrs
 
@@ -26,6 +27,12 @@ _MOST_IDLE = 7
 
 _MOST_MARKS = 36
 
+_LOOSER, _TIGHTEST = (1.0, 0.75), 0.55
+"""The shares of their width that labels get on their own lane, in the order of the attempts."""
+
+_NARROW = 36
+"""Below this width in text sizes, the events need the room of “time →” and of the lanes' ends."""
+
 
 @attrs.frozen
 class DiagramPanel:
@@ -35,6 +42,8 @@ class DiagramPanel:
     lines: tuple[str, ...]
     ruler: Box
     places: Placement
+    note: Box
+    """The room for the note that the diagram is cut."""
 
 
 @attrs.frozen
@@ -48,6 +57,11 @@ class DiagramSheet:
     width: float
     height: float
     sizes: DiagramSizes
+
+    @property
+    def is_narrow(self) -> bool:
+        """Whether the lanes end without roles or logs."""
+        return self.width < _NARROW * self.sizes.font
 
     @property
     def is_cut(self) -> bool:
@@ -78,24 +92,34 @@ def _ever_smaller(drafts: Sequence[DiagramDraft]) -> Iterator[list[Diagram]]:
             yield select(drafts, arrows + 2, has_causes=False)
     if is_story and most <= _MOST_MARKS:
         yield select(drafts, 0, has_causes=False)
+    if drafts[0].scope.is_explanation and most <= _MOST_MARKS:
+        yield from (select(drafts, arrows) for arrows in (2, 0))
+        yield [draft.diagram({}, 0, has_causes=True) for draft in drafts]
     most = min(most, _MOST_MARKS)
     while most := most * 3 // 4:
         since = [draft.marks[-most].number if draft.marks[most:] else 0 for draft in drafts]
+        shared = min(max(since), drafts[0].scope.focus or 0)  # Two runs keep the same past.
+        since = [max(first, shared) for first in since]
         for arrows in (MOST_ARROWS, MOST_ARROWS // 2, 2)[: 3 if most < 6 else 2]:
             yield select(drafts, arrows, since, has_causes=not is_story)
-    yield select(drafts, 0, [draft.scope.end.count - 1 for draft in drafts])
+    yield select(drafts, 0, [draft.scope.end.count - 1 for draft in drafts], has_causes=False)
 
 
 def _sheet(
     diagrams: list[Diagram], width: float, height: float, sizes: DiagramSizes
 ) -> DiagramSheet | None:
-    font, scope, logs = sizes.font, diagrams[0].scope, log_columns(diagrams)
+    font, scope, is_narrow = sizes.font, diagrams[0].scope, width < _NARROW * sizes.font
+    logs = range(0) if is_narrow else log_columns(diagrams)
     texts = [_title_lines(diagram.scope, width, sizes) for diagram in diagrams]
     titles = [(len(lines) * LINE_HEIGHT + 0.45) * font if lines else 0 for lines in texts]
     busy = set[int]().union(*(diagram.lanes for diagram in diagrams))
     above = (1.0 if CLIENTS in busy else _LABEL_ROW) * font
     bracket = any(diagram.scope.awaited is not None for diagram in diagrams) * LINE_HEIGHT * font
-    margins = RULER_HEIGHT * font + above + _LABEL_ROW * font + bracket
+    is_ruler_taken = bool(scope.stops or scope.focus_words)
+    footnote = (is_ruler_taken and any(diagram.is_cut for diagram in diagrams)) * LINE_HEIGHT * font
+    is_ruler_empty = is_narrow and scope.is_explanation and not diagrams[0].is_cut
+    ruler_height = (0.3 if is_ruler_empty else RULER_HEIGHT) * font
+    margins = ruler_height + above + _LABEL_ROW * font + bracket + footnote
     key = 1.1 * font * bool(logs)
     room = (height - sum(titles) - key) / len(diagrams) - margins
     lanes = sorted({*busy, *shown_servers(scope)})
@@ -109,27 +133,32 @@ def _sheet(
     gaps = max(1, len(lanes) - 1)
     pitch = min(max(room / gaps, _LEAST_PITCH * font), _MOST_PITCH * font)
     names = (lane_name(scope.end, lane) + " you" * (0 < lane == scope.you) for lane in lanes)
-    left = min(max(sizes.words(name).w for name in ("time →", *names)), width / 5) + font
+    heading = "" if is_narrow else "time →"
+    left = min(max(sizes.words(name).w for name in (heading, *names)), width / 5) + font
     tile = min(
         max(sizes.words(longest_text(diagrams, logs)).w / font + 0.3, _TILE_WIDTHS[0]),
         _TILE_WIDTHS[1],
     )
-    right = width - font * (len(logs) * tile + 2 * FOLD_WIDTH if logs else _ROLE_WIDTH)
-    for looseness in (1.0, 0.75, 0.55):
-        if not (columns := columns_of(diagrams, left, right, sizes, looseness)):
-            continue
+    ends = len(logs) * tile + 2 * FOLD_WIDTH if logs else _ROLE_WIDTH
+    right = width - font * (0.3 if is_narrow else ends)
+    if not (tightest := columns_of(diagrams, left, right, sizes, _TIGHTEST)):
+        return None
+    looser = (columns_of(diagrams, left, right, sizes, looseness) for looseness in _LOOSER)
+    for columns in chain(filter(None, looser), (tightest,)):
         panels, top = [], 0.0
         for diagram, xs, lines, title in zip(
             diagrams, columns.positions, texts, titles, strict=True
         ):
-            ruler = Box(left, top + title, right - left, RULER_HEIGHT * font)
+            ruler = Box(left, top + title, right - left, ruler_height)
             area = Box(left, ruler.y + ruler.h, ruler.w, above + gaps * pitch + _LABEL_ROW * font)
             ys = {lane: area.y + above + at * pitch for at, lane in enumerate(lanes)}
             places = Placement(diagram, xs, ys, area, pitch, sizes)
             if not places.is_complete:
                 break
-            panels.append(DiagramPanel(Box(0, top, width, title), lines, ruler, places))
-            top = area.y + area.h + bracket
+            bottom = area.y + area.h + bracket
+            note = Box(left, bottom, width - left, footnote) if footnote else ruler
+            panels.append(DiagramPanel(Box(0, top, width, title), lines, ruler, places, note))
+            top = bottom + footnote
         else:
             return DiagramSheet(
                 tuple(panels), columns.borders, logs, width, round(top + key, 3), sizes

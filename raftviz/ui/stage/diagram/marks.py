@@ -1,6 +1,6 @@
 """Turn the changes of an event into one mark."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import attrs
 
@@ -9,20 +9,23 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import rank
 from raftviz.core.explain.findings.member_changes import change_between, members_after
 from raftviz.core.explain.findings.receipts import receipt_in, receipts_at, tickets_for_one_seat
-from raftviz.core.explain.harms.conflicts import harm_at
-from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.wordings.change_words import (
     LABELS,
     LABELS_OF_DECISIONS,
     MISSING_LABELS,
+    SAVED,
+    UNSAVED,
     UNSAVED_LABEL,
 )
+from raftviz.core.explain.wordings.count_text import saving_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, harmful
-from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.log import Entry
-from raftviz.raft.reasons import WIN_ELECTION
+from raftviz.raft.reasons import HOLD_COMMIT, WIN_ELECTION
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import elided
@@ -48,11 +51,6 @@ def entry_label(entry: Entry) -> str:
     return elided(tile_text(entry), _LONGEST_TILE) or NO_OP
 
 
-def shown_harm(scope: DiagramScope, moment: Moment) -> Harm:
-    """Return what is red at a moment of a scope."""
-    return NO_HARM if moment.secrecy.hides_harm else harm_at(moment, scope.violations)
-
-
 class MarkMaker:
     """Makes the marks of a scope."""
 
@@ -60,7 +58,7 @@ class MarkMaker:
         self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
         violations = () if scope.end.secrecy.hides_harm else harmful(scope.violations)
         self.violations = [found for found in violations if found.event < scope.end.count]
-        self._harm = shown_harm(scope, scope.end)
+        self._harm = scope.harm
         twice = tickets_for_one_seat(receipts_at(scope.end)) if self.violations else ()
         self.torn = {receipt.number for receipt in (*self._harm.receipts, *twice)}
         self.harmed_at = {found.event: found.event for found in self.violations}
@@ -81,7 +79,7 @@ class MarkMaker:
         shown = [
             change
             for change in sorted(changes, key=rank)
-            if change.kind in self._shown and self._is_followed(change)
+            if self._is_shown(change) and self._is_followed(change)
         ]
         told = [change for change in shown if self._is_marked(change)]
         others = [change for change in shown if change.kind in LABELS and change.kind not in SAVES]
@@ -129,6 +127,8 @@ class MarkMaker:
             Kind.COMMIT if it.kind is Kind.KNOWN_COMMIT and Kind.COMMIT in theirs else it.kind
             for it in changes
         }
+        if Kind.DELETION in theirs - own and (index := _replaced_index(record)):
+            return f"replaces #{index}"
         if missing := (theirs - own) & MISSING_LABELS.keys():
             return MISSING_LABELS[min(missing)]
         host = record.after
@@ -136,6 +136,10 @@ class MarkMaker:
         return (
             UNSAVED_LABEL if is_unsaved and self._scope.shows_disks and self._shown >= SAVES else ""
         )
+
+    def _is_shown(self, change: Change) -> bool:
+        is_about_commit = change.because is not None and change.because.reason is HOLD_COMMIT
+        return change.kind in self._shown and (Kind.COMMIT in self._shown or not is_about_commit)
 
     def _is_followed(self, change: Change) -> bool:
         return not (self._scope.entry and change.entries) or self._scope.entry in change.entries
@@ -163,6 +167,12 @@ class MarkMaker:
             template = MISSING_LABELS[Kind.STEP_DOWN]
         elif change.kind is Kind.ELECTION and not self._end.secrecy.shows_terms:
             template = LABELS[Kind.PRE_ELECTION]
+        elif change.kind in SAVES - {Kind.FINISHED_WRITE}:
+            after = attrs.evolve(self._end, count=change.number + 1, time_us=change.record.time_us)
+            outcome = saving_words(change, after, change.record.part)
+            template = {SAVED: template, UNSAVED: UNSAVED_LABEL}.get(
+                outcome, LABELS[Kind.FINISHED_WRITE]
+            )
         elif change.because and Kind.DECISION in self._shown:
             template = LABELS_OF_DECISIONS.get(change.because.reason, template)
         phrase = say(
@@ -197,18 +207,43 @@ class MarkMaker:
         )
 
 
-def with_joined_elections(marks: Iterable[EventMark], drawn: set[int]) -> list[EventMark]:
-    """Let the last of a server's repeated elections stand for those at which no arrow is ``drawn``."""
+def _replaced_index(record: Record) -> int:
+    """Return the first index whose entry an event has replaced, or 0. With a bug, the later entries can stay."""
+    if not (isinstance(record.before, Host) and isinstance(record.after, Host)):
+        return 0
+    old, new = record.before.server.log, record.after.server.log
+    entries = old.slice(new.snapshot_index + 1, new.last_index)
+    return next((entry.index for entry in entries if new.term_at(entry.index) != entry.term), 0)
+
+
+def is_timeout(change: Change) -> bool:
+    """Return whether an election timer has expired. A message can start an election, too."""
+    is_election = change.kind in ELECTIONS or change.record.has(ASK_PRE_VOTES)
+    return is_election and not isinstance(change.record.event, Delivered)
+
+
+def with_joined_elections(
+    marks: Iterable[EventMark], timeouts: Mapping[int, int], drawn: set[int], focus: int | None
+) -> list[EventMark]:
+    """Let the last of a server's repeated timeouts stand for those at which no arrow is ``drawn``.
+
+    ``timeouts`` has the lane of each such event. No series spans the ``focus``, so that two runs share their past.
+    """
     joined: dict[int, EventMark] = {}
-    series: dict[int, list[int]] = {}
+    series: dict[tuple[int, bool], list[int]] = {}
     for mark in marks:
-        joined[mark.number] = mark
-        earlier = series.pop(mark.lane, [])
-        if mark.kind in ELECTIONS and mark.number not in drawn:
+        number = mark.number
+        joined[number], key = mark, (mark.lane, number < (focus or 0))
+        earlier = series.pop(key, [])
+        if mark.kind in ELECTIONS and number in timeouts and number not in drawn:
             if earlier:
                 del joined[earlier[-1]]
-                joined[mark.number] = attrs.evolve(mark, words=f"{len(earlier) + 1} timeouts")
-            series[mark.lane] = [*earlier, mark.number]
+                count = sum(
+                    lane == mark.lane and earlier[0] <= at <= number
+                    for at, lane in timeouts.items()
+                )
+                joined[number] = attrs.evolve(mark, words=f"{count} timeouts", timeouts=count)
+            series[key] = [*earlier, number]
     return [*joined.values()]
 
 

@@ -1,12 +1,15 @@
 """What a diagram is about, and what it consists of. Events are given by their numbers."""
 
 from bisect import bisect_right
+from functools import cached_property
 from typing import Literal
 
 import attrs
 
 from raftviz.core.changes.change import Change, ChangeKind
-from raftviz.core.explain.wordings.message_words import MessageWords
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.harms.harm import NO_HARM, Harm
+from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight
@@ -47,16 +50,36 @@ class DiagramScope:
     """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
     you: int = 0
     shows_disks: bool = False
+    other_end: Moment | None = None
+    """The end of the compared run."""
     unsent: tuple[Flight, ...] = ()
     """The responses that only the compared run has sent at the ``focus``."""
     instead: tuple[Change, ...] | None = None
     """What the compared run has changed at the ``focus``."""
     quiet_from: int = NEVER
     """From this event on, only results and tickets are drawn."""
+    is_explanation: bool = False
+    """Whether the diagram shows only the causes of its last event. Their marks then matter more than arrows."""
     title: str = ""
     text: str = ""
     tone: str = ""
     """``broken``, ``good``, or another word for a neutral ``text``."""
+
+    @cached_property
+    def harm(self) -> Harm:
+        """What is red at the ``end``."""
+        return NO_HARM if self.end.secrecy.hides_harm else harm_at(self.end, self.violations)
+
+    def until(self, present: Moment) -> "DiagramScope":
+        """Return this scope up to an earlier moment, or with another secrecy."""
+        return self if present is self.end else attrs.evolve(self, end=present)
+
+    def words_of(self, flight: Flight) -> MessageWords:
+        """Return what a message says. Only the run that has sent a response knows its reason."""
+        moment, secrecy = self.end, self.end.secrecy
+        if self.other_end and flight in self.unsent:
+            moment = attrs.evolve(self.other_end, secrecy=secrecy)
+        return stage_words(moment, flight, has_terms=secrecy.shows_terms)
 
     def section_of(self, number: int) -> int:
         """Return the number of the sentence that tells an event, or 0 for the time before the story."""
@@ -75,6 +98,8 @@ class EventMark:
     tile: str = ""
     """The text inside the symbol of an entry or a ticket."""
     harmed_at: int = NEVER
+    timeouts: int = 0
+    """If the mark stands for repeated timeouts, their number."""
 
 
 Fate = Literal["arrived", "lost", "flying", "unsent"]
@@ -96,17 +121,20 @@ class MessageArrow:
     """The ``origin`` of the request. The requests of one event share a token, and so do their equal responses."""
     note: str = ""
     """What has happened to the message on its way, such as “delayed”."""
+    noted_at: int = -1
+    """The event that makes the ``note`` true. A growing diagram must not tell it earlier."""
 
-    @property
+    @cached_property
     def lanes(self) -> tuple[int, int]:
         """The lanes of the sender and the receiver."""
         return lane_of(self.flight.source), lane_of(self.flight.target)
 
-    @property
+    @cached_property
     def bundle(self) -> tuple[object, ...]:
         """A value that is equal for the arrows that share a token, and count as one."""
         kind = type(self.flight.message)
-        return self.broadcast, kind, self.words.label, self.words.entries, self.note
+        entries = tuple((entry.index, entry.term) for entry in self.words.entries)
+        return self.broadcast, kind, self.words.label, entries, self.note
 
 
 @attrs.frozen

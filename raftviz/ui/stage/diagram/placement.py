@@ -56,7 +56,10 @@ class Placement:
         sizes: DiagramSizes,
     ) -> None:
         self.diagram, self.xs, self.ys, self.area, self.pitch = diagram, xs, ys, area, pitch
-        self._sizes = sizes
+        self.sizes = sizes
+        self.reworded_marks: dict[EventMark, PlacedMark] = {}
+        self.reworded_arrows: dict[object, PlacedArrow] = {}
+        """The items with the words of an earlier moment. They are kept, because a selection compares identities."""
         self.marks = [
             PlacedMark(mark, sizes.symbol(mark).moved(xs[mark.number], ys[mark.lane]))
             for mark in diagram.marks
@@ -75,25 +78,38 @@ class Placement:
         """Whether each label has found a place."""
 
     def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
-        font, (sender, receiver) = self._sizes.font, arrow.lanes
+        font, (sender, receiver) = self.sizes.font, arrow.lanes
         x, y, goal = self.xs[arrow.origin], self.ys[sender], self.ys[receiver]
         half = copysign(self.pitch / 2, goal - y)
         if arrow.end is None:
             end = x + 1.6 * font, (y + half if arrow.fate == "unsent" else goal - half)
             return (x, y), end
-        end = self.xs[arrow.end], goal - (copysign(0.6 * font, half) if arrow.fate == "lost" else 0)
+        if arrow.fate == "lost":
+            beyond = self._lane_beyond_tear(arrow, arrow.end)
+            goal = self.ys[beyond] - half if beyond else goal - copysign(0.6 * font, half)
+        end = self.xs[arrow.end], goal
         if end[0] - x < _LONG_ARROW * font or not arrow.note:
             return (x, y), end
         return (x, y), (x + 1.5 * font, y + half), (end[0] - 3 * font, y + half), end
+
+    def _lane_beyond_tear(self, arrow: MessageArrow, number: int) -> int | None:
+        """If a partition separates the ends of a message in an event, return the first lane that it cannot reach."""
+        end, (sender, receiver) = self.diagram.scope.end, arrow.lanes
+        network = end.history.network_at(end.branch, number)
+        if not (network.groups and network.is_parted(arrow.flight.source, arrow.flight.target)):
+            return None
+        lanes = [*self.ys][:: 1 if self.ys[sender] < self.ys[receiver] else -1]
+        return next(
+            lane for lane in lanes[lanes.index(sender) + 1 :] if network.is_parted(sender, lane)
+        )
 
     def _place_labels(self) -> bool:
         bundles = defaultdict[object, list[PlacedArrow]](list)
         for placed in self.arrows:
             sender, receiver = placed.arrow.lanes
             is_apart = placed.arrow.note or placed.arrow.end is None
-            bundles[placed.arrow.bundle, sender < receiver, is_apart and placed.arrow.lanes].append(
-                placed
-            )
+            goes_down = self.ys[sender] < self.ys[receiver]
+            bundles[placed.arrow.bundle, goes_down, is_apart and placed.arrow.lanes].append(placed)
         wishes: dict[PlacedItem, _Choices] = {
             bundle[0]: self._rated(self._token_places(bundle, face), bundle)
             for bundle in bundles.values()
@@ -105,9 +121,10 @@ class Placement:
             if placed.mark.words
         }
         order = sorted(wishes, key=lambda item: len(wishes[item]))
-        for _ in range(
-            len(order) + 1
-        ):  # A label that finds no place chooses first in the next attempt.
+        if not all(wishes.values()):
+            return False
+        # A label that finds no place chooses first in the next attempt.
+        for _ in range(len(order) + 1):
             taken: list[Box] = []
             for item in order:
                 free = (box for _, box in wishes[item] if not any(map(box.touches, taken)))
@@ -141,7 +158,7 @@ class Placement:
         return sorted(rated)
 
     def _word_places(self, placed: PlacedMark) -> Iterator[tuple[float, Box]]:
-        words, (x, y) = self._sizes.words(placed.mark.words), placed.symbol.at(0.5, 0.5)
+        words, (x, y) = self.sizes.words(placed.mark.words), placed.symbol.at(0.5, 0.5)
         away = (placed.symbol.h + words.h) / 2 + 2
         for side in (-1, 1):
             for shift in (0, -0.25, 0.25, -0.48, 0.48):
@@ -162,13 +179,10 @@ class Placement:
             for part in (0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95):
                 yield abs(part - 0.5), token.moved(*LineSegment(*path[1], *path[2]).at(part))
             return
-        sender, receiver = (self.ys[lane] for lane in longest.arrow.lanes)
-        hub, far = (
-            (receiver, sender)
-            if isinstance(longest.arrow.flight.message, RESPONSES)
-            else (sender, receiver)
-        )
-        rows = (0.5, 0.3, 0.7) if self.pitch > 4.5 * self._sizes.font else (0.5,)
+        hub, far = path[0][1], path[-1][1]
+        if isinstance(longest.arrow.flight.message, RESPONSES) and longest.arrow.fate == "arrived":
+            hub, far = far, hub
+        rows = (0.5, 0.3, 0.7) if self.pitch > 4.5 * self.sizes.font else (0.5,)
         for gap in range(max(1, round(abs(far - hub) / self.pitch))):
             for row in rows:
                 y = hub + copysign((gap + row) * self.pitch, far - hub)

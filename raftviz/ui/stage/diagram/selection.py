@@ -18,8 +18,13 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, carries_data
 from raftviz.raft.server import Leader
-from raftviz.ui.stage.diagram.exchanges import NEVER_SENT, Exchange, ExchangeFinder, ended_flight
-from raftviz.ui.stage.diagram.marks import MarkMaker, with_joined_elections, with_joined_tickets
+from raftviz.ui.stage.diagram.exchanges import NOT_SENT, Exchange, ExchangeFinder, ended_flight
+from raftviz.ui.stage.diagram.marks import (
+    MarkMaker,
+    is_timeout,
+    with_joined_elections,
+    with_joined_tickets,
+)
 from raftviz.ui.stage.diagram.model import CLIENTS, Diagram, DiagramScope, EventMark, MessageArrow
 from raftviz.ui.stage.diagram.visibility import shown_kinds, shown_servers, shows_arrow
 
@@ -62,6 +67,10 @@ class DiagramDraft:
         self._finder, self._maker = ExchangeFinder(scope, events), MarkMaker(scope)
         self._lanes, self._kinds = {CLIENTS, *shown_servers(scope)}, shown_kinds(scope.end)
         self._changes = {at: [*changes_between(branch, at, at + 1)] for at in events}
+        self._timeouts = {
+            at: branch[at].part for at in recent if any(map(is_timeout, self._changes[at]))
+        }
+        self._marks: dict[int, EventMark | None] = {}
         self.marks = with_joined_tickets([*filter(None, map(self._mark, events))], scope)
         self._majorities = {
             at: self._finder.majority(change)
@@ -69,6 +78,11 @@ class DiagramDraft:
             for change in changes
             if change.kind in (Kind.WIN, Kind.COMMIT) and change.kind in self._kinds
         }
+        self._groups: dict[MessageArrow, Exchange] = {}
+        """For each counted arrow, its majority, and all majorities that share arrows with this one."""
+        for counted in self._majorities.values():
+            group = self._with_majorities(counted)
+            self._groups |= dict.fromkeys(group, group)
         self.wishes = [*dict.fromkeys(self._all_wishes())]
         self._by_content = {self.content(wanted[0]): wanted for _, wanted in reversed(self.wishes)}
 
@@ -110,29 +124,38 @@ class DiagramDraft:
             for at, mark in sorted(marks.items())
             if mark.kind is not Kind.DECISION or at in (*ends, self.scope.focus, self.scope.awaited)
         )
-        joined = with_joined_elections(
-            kept, {*ends, self.scope.focus or 0, self.scope.awaited or 0}
-        )
+        drawn = {
+            *ends,
+            *self._maker.harmed_at,
+            *filter(None, (self.scope.focus, self.scope.awaited)),
+        }
+        joined = with_joined_elections(kept, self._timeouts, drawn, self.scope.focus)
         ordered = sorted(arrows, key=lambda arrow: arrow.origin)
         return Diagram(
             self.scope, tuple(joined), tuple(ordered), self._is_cut or since > 0, has_causes
         )
 
     def _mark(self, number: int) -> EventMark | None:
-        changes = self._changes.get(number) or [
-            *changes_between(self.scope.end.branch, number, number + 1)
-        ]
-        mark = self._maker.mark(number, changes)
+        if number not in self._marks:
+            changes = self._changes.get(number) or changes_between(
+                self.scope.end.branch, number, number + 1
+            )
+            self._marks[number] = self._maker.mark(number, [*changes])
+        mark = self._marks[number]
         return mark if mark and mark.lane in self._lanes and self._kinds else None
 
     def _with_omissions(self, mark: EventMark, arrows: dict[MessageArrow, None]) -> EventMark:
         """If the majority of a result is left out, let the result say so."""
-        counted = self._majorities.get(mark.number)
-        if not counted or all(arrow in arrows for arrow in counted):
+        counted = self._majorities.get(mark.number, ())
+        is_drawn = all(arrow in arrows for arrow in counted)
+        if is_drawn or not self.scope.end.secrecy.shows("other_servers"):
             return mark
-        if mark.kind is Kind.COMMIT:
+        if mark.kind is Kind.COMMIT and arrows.keys().isdisjoint(counted):
             return attrs.evolve(mark, words=f"{COPIES_LABEL}, {mark.words}")
-        if mark.kind is not Kind.WIN or Kind.VOTE not in self._kinds:
+        has_company = mark.kind is Kind.COMMIT or (
+            mark.kind is Kind.WIN and Kind.VOTE in self._kinds
+        )
+        if not has_company:
             return mark
         voters = sorted({arrow.flight.source for arrow in counted} - {mark.lane})
         names = ", ".join(map(self.scope.end.naming.name, voters))
@@ -152,21 +175,27 @@ class DiagramDraft:
             if priority < _Priority.SUPPORT or not is_repeat:
                 yield priority, arrows
 
-    def _whole(self, exchange: Exchange) -> Exchange:
-        """Return an exchange with the majorities to which it belongs, or nothing if a part of them is hidden."""
-        arrows, count = dict.fromkeys(exchange), 0
-        while count < len(arrows):
-            count = len(arrows)
-            for counted in self._majorities.values():
-                if not arrows.keys().isdisjoint(counted):
-                    arrows |= dict.fromkeys(counted)
-        return tuple(arrows) if all(map(self._is_shown, arrows)) else ()
+    def _with_majorities(self, exchange: Exchange) -> Exchange:
+        counted = (other for arrow in exchange for other in self._groups.get(arrow, ()))
+        return tuple(dict.fromkeys((*exchange, *counted)))
 
-    def _is_shown(self, arrow: MessageArrow) -> bool:
-        return self._lanes.issuperset(arrow.lanes) and shows_arrow(arrow, self.scope.end.secrecy)
+    def _whole(self, exchange: Exchange) -> Exchange:
+        """Return an exchange with the majorities to which it belongs, or nothing if a part of them is secret.
+
+        If only chosen servers have lanes, their part of a majority stays, and the result names all its servers.
+        """
+        arrows = [
+            arrow
+            for arrow in self._with_majorities(exchange)
+            if self._lanes.issuperset(arrow.lanes)
+        ]
+        secrecy = self.scope.end.secrecy
+        return tuple(arrows) if all(shows_arrow(arrow, secrecy) for arrow in arrows) else ()
 
     def _exchanges(self) -> Iterator[tuple[_Priority, Exchange]]:
         scope, finder = self.scope, self._finder
+        if scope.end.secrecy.hides_cluster:
+            return
         rivals = (
             found.event + 1 for found in self._maker.violations if found.property is ELECTION_SAFETY
         )
@@ -180,8 +209,8 @@ class DiagramDraft:
                 if exchange and (priority := self._priority(number, changes, exchange)):
                     yield priority, exchange
         for flight in scope.unsent:
-            yield _Priority.DECISIVE, (finder.stub(flight, NEVER_SENT),)
-        for flight in scope.end.state.flights.values():
+            yield _Priority.DECISIVE, (finder.stub(flight, NOT_SENT),)
+        for flight in () if scope.is_explanation else scope.end.state.flights.values():
             exchange = finder.of(flight) if scope.first <= flight.cause < quiet_from else ()
             if any(arrow.note for arrow in exchange):
                 yield _Priority.SUPPORT, exchange
@@ -232,6 +261,7 @@ def select(
         is_past = all(arrow.end is not None and arrow.end < owner.scope.first for arrow in wanted)
         if (
             priority > lowest
+            or wanted[0].origin < since[drafts.index(owner)]
             or (is_past and not (has_causes or is_decisive))
             or (not is_decisive and all(arrow in chosen[drafts.index(owner)] for arrow in wanted))
         ):
