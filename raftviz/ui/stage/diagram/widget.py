@@ -45,7 +45,7 @@ _ENDS: dict[int, int] = {_Key.Key_Home: 0, _Key.Key_End: -1}
 class DiagramView(QWidget):
     """Lays its diagrams out when they are first needed in a size.
 
-    ``font_px`` is the size of their text, unless the user has chosen a larger one.
+    ``font_px`` is the size of their text. The default size follows the user's text size.
     """
 
     section_pointed = Signal(int)
@@ -109,7 +109,7 @@ class DiagramView(QWidget):
 
     @property
     def _sizes(self) -> DiagramSizes:
-        font = max(self.font_px, round(FONT_PX * word_scale()))
+        font = round(FONT_PX * word_scale()) if self.font_px == FONT_PX else self.font_px
         return DiagramSizes(QtTypeface(self.font().family()), font)
 
     @property
@@ -121,6 +121,7 @@ class DiagramView(QWidget):
 
     def _lay_out(self) -> None:
         sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
+        excess = 0
         for width in (self.width(), self.width() - bar_width):
             self._sheet = lay_out(self._drafts, width, height, sizes)
             if (excess := round(_lanes_end(self._sheet) - height)) <= 0:
@@ -211,7 +212,9 @@ class DiagramView(QWidget):
             target = self._target_at(event.position())
             if target and self.focusPolicy() != Qt.FocusPolicy.NoFocus:
                 self.setFocus(Qt.FocusReason.MouseFocusReason)
+            position = self._bar.value()
             self.select(target)
+            self._bar.setValue(position)  # The target stays under the pointer.
         event.setAccepted(target is not None)
 
     @guarded
@@ -305,6 +308,9 @@ class DiagramView(QWidget):
         else:
             fill, ink = theme.surface, theme.muted
         row = Box(0, top, self.width(), min((len(lines) + 0.4) * line.h, self.height() - top))
+        if sheet and sheet.panels and sheet.height > top:
+            # No part of a lane may appear below the row.
+            yield Figure(rounded(row._replace(h=self.height() - top), 0), fill=theme.surface)
         yield Figure(rounded(row, 0.4 * font), fill=fill)
         for number, words in enumerate(lines):
             box = line.moved(0, row.h / 2 + (number - len(lines) / 2) * line.h)

@@ -1,18 +1,24 @@
 """Say what the marks and arrows of a diagram show, and why it has happened."""
 
+from collections.abc import Iterator
+
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.events.outcomes import Headline, single_event_headline
+from raftviz.core.explain.wordings.copy_tally import tally_of
 from raftviz.core.explain.wordings.event_text import event_sentence, flight_words, lost_words
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Lost
+from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.raft.reasons import COUNT_COPY, HOLD_COMMIT, LEADER_COMMITS
 from raftviz.raft.sentences import Text, say
-from raftviz.ui.stage.diagram.exchanges import WAITS_FOR_DISK
+from raftviz.ui.stage.diagram.exchanges import NEVER_SENT
 from raftviz.ui.stage.diagram.glyphs import shown_items
 from raftviz.ui.stage.diagram.lanes import lane_name
 from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.model import DiagramScope, MessageArrow
+from raftviz.ui.stage.diagram.model import CLIENTS, DiagramScope, EventMark, MessageArrow
 from raftviz.ui.stage.diagram.placement import PlacedItem, PlacedMark
 
 ONLY_IN_OTHER_RUN = "{sender} sends this response only in the other run."
@@ -71,24 +77,43 @@ def explained_event(item: PlacedItem, now: Moment) -> int:
 def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
     """Say why a mark or an arrow has happened, as far as the secrecy of ``now`` allows."""
     after = moment_after(now, explained_event(item, now) + 1)
-    reason = _caption(after)
     if isinstance(item, PlacedMark):
-        harm = shown_headline(single_event_headline(after, scope.violations), after)
-        sentences = reason, str(harm.phrase) if harm.violation else ""
+        sentences = [*_mark_sentences(item.mark, scope, after)]
     elif item.arrow.fate == "unsent":
-        sentences = (
-            _why_unsent(item.arrow, scope).format(sender=lane_name(now, item.arrow.lanes[0])),
-            reason,
-        )
+        sender = lane_name(now, item.arrow.lanes[0])
+        sentences = [
+            _why_unsent(item.arrow, scope).format(sender=sender),
+            _missing_copies(after) or _caption(after),
+        ]
     else:
-        sentences = reason, _fate(item.arrow, now)
+        sentences = [_caption(after), _fate(item.arrow, now)]
     return " ".join(filter(None, sentences)) or f"{item_name(item, now)}."
+
+
+def _mark_sentences(mark: EventMark, scope: DiagramScope, after: Moment) -> Iterator[str]:
+    if mark.lane == CLIENTS and (sent := after.branch[mark.number].cause) >= 0:
+        yield _caption(moment_after(after, sent + 1))
+    yield _caption(after)
+    yield _missing_copies(after)
+    harm = shown_headline(single_event_headline(after, scope.violations), after)
+    if harm.violation:
+        yield str(harm.phrase)
+
+
+def _missing_copies(after: Moment) -> str:
+    """If a leader has only counted a copy, say why it has not committed. No reason is recorded for this."""
+    record = after.branch[after.count - 1]
+    only_counts = record.has(COUNT_COPY) and not record.has(LEADER_COMMITS, HOLD_COMMIT, DECIDED)
+    if not (only_counts and isinstance(record.after, Host) and after.secrecy.shows_commit_hints):
+        return ""
+    tally = tally_of(after, after.committed, record.after)
+    return _shown(tally.words(tally.first, after.naming), after) if tally else ""
 
 
 def _why_unsent(arrow: MessageArrow, scope: DiagramScope) -> str:
     if arrow.flight in scope.unsent:
         return ONLY_IN_OTHER_RUN
-    return STILL_SAVING if arrow.note == WAITS_FOR_DISK else STOPPED_SAVING
+    return STOPPED_SAVING if arrow.note == NEVER_SENT else STILL_SAVING
 
 
 def _fate(arrow: MessageArrow, now: Moment) -> str:
