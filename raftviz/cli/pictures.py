@@ -173,6 +173,7 @@ class _ExportOptions:
     theme: str
     stops: bool
     logs_only: bool
+    diagram: bool
 
     @property
     def is_page(self) -> bool:
@@ -238,6 +239,11 @@ class _ExportOptions:
 @click.option(
     "--logs-only", is_flag=True, help="Show only the logs in a picture, without the ring."
 )
+@click.option(
+    "--diagram",
+    is_flag=True,
+    help="Let a picture show the important messages between --from and --to, with a lane for each server.",
+)
 @exit_on(UnreadableError)
 def export(
     run: tuple[str, ...], out: Path, pattern: Path | None, level: Details, **chosen: Any
@@ -253,7 +259,10 @@ def export(
     setting “form: page”, students do their homework.
     """
     options = _ExportOptions(_kind_of(out), **chosen)
-    _check_picture_options(options)
+    if options.diagram:
+        _check_diagram_options(options)
+    else:
+        _check_picture_options(options)
     _check_page_options(options)
     source = attrs.evolve(RunSource.of(run, pattern, options.step), level=level)
     if options.choices_ms is not None and (not options.is_page or source.kind in LESSONS):
@@ -274,7 +283,9 @@ def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) ->
     application(screen=False)
     with exit_on(AnimationError, ShareError), writing(file) as path:
         length = ""
-        if options.is_picture:
+        if options.diagram:
+            _save_diagram(source, options, path)
+        elif options.is_picture:
             length = _save_picture(source, options, path)
         elif not options.is_page:
             length = _save_animation(source.session(), options, path)
@@ -327,11 +338,44 @@ def _check_picture_options(options: _ExportOptions) -> None:
     if options.stops and (options.has_range or options.at_ms is not None):
         exit_with_error("each stop has its own time; remove --at, --from and --to, or --stops")
     if options.is_picture and options.has_range:
-        exit_with_error("a picture shows one moment; use --at instead of --from and --to")
+        exit_with_error(
+            "a picture shows one moment; use --at instead of --from and --to, or add --diagram"
+        )
     if not options.is_picture and options.at_ms is not None:
         exit_with_error("--at is for pictures; use --from and --to for a page or an animation")
     if options.logs_only and not options.is_picture:
         exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
+
+
+def _check_diagram_options(options: _ExportOptions) -> None:
+    if not options.is_picture:
+        exit_with_error("--diagram is for pictures, whose names end in .pdf, .svg or .png")
+    if options.stops or options.logs_only:
+        other = "--stops" if options.stops else "--logs-only"
+        exit_with_error(f"use either --diagram or {other}, not both")
+    if options.at_ms is not None:
+        exit_with_error("a diagram shows a period; use --from and --to instead of --at")
+    if options.to_ms is not None and (options.from_ms or 0) > options.to_ms:
+        exit_with_error("--from is later than --to; choose an earlier start")
+
+
+def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None:
+    from raftviz.ui.screenshot import go_to
+    from raftviz.ui.teaching.share.diagram_picture import SHOWS_ONLY_END, period_sheet
+    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
+
+    session, from_us = source.session(), ms(options.from_ms or 0)
+    if options.to_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
+        go_to(session, options.to_ms)
+    if from_us > session.time_us:
+        raise ShareError(
+            f"the run ends at {session.time_us // 1_000} ms; choose an earlier time for --from"
+        )
+    painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
+    sheet = period_sheet(session, from_us, session.time_us, painter)
+    run_with_progress("Writing", PictureExport(sheet, out, painter, session.title))
+    if sheet.is_cut:
+        click.echo(f"{SHOWS_ONLY_END} For earlier events, use --to or a wider --size.", err=True)
 
 
 def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:

@@ -46,7 +46,7 @@ def _can_share(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "export-dialog", "Export…", "File", (),
-        "Copy or save a picture for a slide, an animation, a web page or a recording.",
+        "Copy or save a picture or a diagram for a slide, an animation, a web page or a recording.",
         _export("picture"),
     ),
     WindowCommand(
@@ -56,7 +56,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "export-picture", "Export picture…", "File", ("Shift+Z",),
-        "Save the picture of the cluster as a PDF, SVG or PNG file, for example for a slide.",
+        "Save the cluster or a diagram of its messages as a PDF, SVG or PNG file, for example for a slide.",
         _export("picture"),
     ),
     WindowCommand(

@@ -1,4 +1,4 @@
-"""The dialog *Export*: a preview beside the options of a picture, an animation, a page or a recording."""
+"""The dialog *Export*: a preview beside the options of each kind of export."""
 
 from functools import partial
 from itertools import pairwise
@@ -14,11 +14,17 @@ from raftviz.ui.base.widgets.buttons import option_button, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.teaching.share.animation_form import AnimationForm
-from raftviz.ui.teaching.share.export_form import ExportForm, PictureForm, RecordingForm
+from raftviz.ui.teaching.share.export_form import (
+    DiagramForm,
+    ExportForm,
+    PictureForm,
+    RecordingForm,
+)
 from raftviz.ui.teaching.share.page_form import PageForm
 
 _KINDS = {
     "picture": ("Picture", PictureForm, "export-picture"),
+    "diagram": ("Diagram", DiagramForm, "export-picture"),
     "animation": ("Animation", AnimationForm, "export-animation"),
     "page": ("Web page", PageForm, "share"),
     "recording": ("Recording", RecordingForm, "export"),

@@ -1,18 +1,26 @@
-"""The base class for the options of one kind of export, and the options of pictures and recordings."""
+"""The base class for the options of one kind of export, and the options of pictures, diagrams and recordings."""
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QFormLayout, QWidget
 
+from raftviz.core.sim.units import ms
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, logs_only, shown_page
+from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import THEMES, Theme
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.stage.diagram.layout import DiagramSheet
 from raftviz.ui.teaching.share import saving
-from raftviz.ui.teaching.share.picture import PicturePainter
+from raftviz.ui.teaching.share.diagram_picture import SHOWS_ONLY_END, period_sheet
+from raftviz.ui.teaching.share.picture import PictureContents, PicturePainter
+from raftviz.ui.teaching.share.time_box import time_boxes
+
+_PICTURE_FORMATS = "You can also save it as PNG, SVG or PDF."
 
 
 class ExportForm(QWidget):
@@ -57,31 +65,19 @@ class ExportForm(QWidget):
         raise NotImplementedError
 
 
-def _cropped(page: PicturePage, theme: Theme) -> QImage:
+def _cropped(page: PictureContents, theme: Theme) -> QImage:
     painter = PicturePainter(theme)
     return painter.image(page, painter.content(page))
 
 
-class PictureForm(ExportForm):
-    """Exports the stage with its sentence."""
+class _ImageForm(ExportForm):
+    """Saves or copies a picture that does not move."""
 
     can_copy = True
+    theme: ComboBox
 
-    def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "Copy the picture, and paste it on a slide.")
-        self.contents = ComboBox("Contents", [("Servers and logs", False), ("Only the logs", True)])
-        self.contents.currentIndexChanged.connect(self.preview)
-        self.rows.addRow("Contents", self.contents)
-        self.theme = self.add_themes()
-        self.note.setText("You can also save it as PNG, SVG or PDF.")
-
-    def _page(self) -> PicturePage:
-        page = shown_page(self.session)
-        return logs_only(page) if self.contents.currentData() else page
-
-    def preview(self) -> None:
-        """Show the picture."""
-        self.previewed.emit(_cropped(self._page(), self.theme.currentData()))
+    def _page(self) -> PictureContents:
+        raise NotImplementedError
 
     def save(self) -> None:
         """Ask for a file name and a format, and save the picture."""
@@ -94,6 +90,62 @@ class PictureForm(ExportForm):
         """Copy the picture."""
         self.confirmed.emit()
         saving.copy_picture(self.context, _cropped(self._page(), self.theme.currentData()))
+
+
+class PictureForm(_ImageForm):
+    """Exports the stage with its sentence."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context, "Copy the picture, and paste it on a slide.")
+        self.contents = ComboBox("Contents", [("Servers and logs", False), ("Only the logs", True)])
+        self.contents.currentIndexChanged.connect(self.preview)
+        self.rows.addRow("Contents", self.contents)
+        self.theme = self.add_themes()
+        self.note.setText(_PICTURE_FORMATS)
+
+    def _page(self) -> PicturePage:
+        page = shown_page(self.session)
+        return logs_only(page) if self.contents.currentData() else page
+
+    def preview(self) -> None:
+        """Show the picture."""
+        self.previewed.emit(_cropped(self._page(), self.theme.currentData()))
+
+
+class DiagramForm(_ImageForm):
+    """Exports the message diagram between two times."""
+
+    _sheet: DiagramSheet
+    """The diagram in the preview. While there is none, the dialog disables its buttons."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(
+            context, "The important messages of a part of the run, with a lane for each server."
+        )
+        self.start, self.end = time_boxes(self.session, "diagram")
+        self.start.setValue(0)  # The last second often has only heartbeats.
+        for label, box in (("From", self.start), ("To", self.end)):
+            self.rows.addRow(label, box)
+            box.valueChanged.connect(self.preview)
+        self.theme = self.add_themes()
+
+    def _page(self) -> DiagramSheet:
+        return self._sheet
+
+    def preview(self) -> None:
+        """Show the diagram, or say why these times have none."""
+        theme, image = self.theme.currentData(), QImage()
+        try:
+            self._sheet = period_sheet(
+                self.session, ms(self.start.value()), ms(self.end.value()), PicturePainter(theme)
+            )
+        except ShareError as error:
+            self.note.setText(as_sentence(str(error)))
+        else:
+            image = _cropped(self._sheet, theme)
+            self.note.setText(SHOWS_ONLY_END if self._sheet.is_cut else _PICTURE_FORMATS)
+        self.possible.emit(not image.isNull())
+        self.previewed.emit(image)
 
 
 _FORMATS = {

@@ -1,4 +1,4 @@
-"""Paints the stage with its sentence, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
+"""Paints the stage or a message diagram, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
 
 import re
 from collections.abc import Generator
@@ -17,10 +17,16 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
+from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import still_frame
+
+PictureContents = PicturePage | DiagramSheet
 
 PICTURE_SIZE = (900, 500)
 """The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
@@ -41,11 +47,13 @@ class PicturePainter:
     theme: Theme
     size: tuple[int, int] = PICTURE_SIZE
 
-    def whole(self, page: PicturePage) -> QRect:
+    def whole(self, page: PictureContents) -> QRect:
         """Return the area of a page before it is cropped."""
+        if isinstance(page, DiagramSheet):
+            return QRect(0, 0, ceil(page.width), ceil(page.height))
         return QRect(0, 0, self.size[0] * len(page), self.size[1])
 
-    def content(self, page: PicturePage) -> QRect:
+    def content(self, page: PictureContents) -> QRect:
         """Return the area in which a page differs from its background, with a small margin."""
         image = self._image(page, self.whole(page), 1)
         pixels = np.frombuffer(image.constBits(), np.uint32).reshape(image.height(), image.width())
@@ -54,12 +62,12 @@ class PicturePainter:
         ink = QRect(xs[0], ys[0], xs[-1] - xs[0] + 1, ys[-1] - ys[0] + 1)
         return ink.adjusted(-_MARGIN, -_MARGIN, _MARGIN, _MARGIN)
 
-    def image(self, page: PicturePage, area: QRect) -> QImage:
+    def image(self, page: PictureContents, area: QRect) -> QImage:
         """Return an area of a page as an image that is sharp enough for a slide."""
         longest = max(area.width(), area.height())
         return self._image(page, area, min(_SHARPNESS, _MOST_PIXELS / longest))
 
-    def _image(self, page: PicturePage, area: QRect, ratio: float) -> QImage:
+    def _image(self, page: PictureContents, area: QRect, ratio: float) -> QImage:
         image = QImage(area.size() * ratio, QImage.Format.Format_RGB32)
         image.setDevicePixelRatio(ratio)
         image.fill(self.theme.surface)
@@ -67,15 +75,23 @@ class PicturePainter:
             self.paint(painter, page, area)
         return image
 
-    def paint(self, painter: QPainter, page: PicturePage, area: QRect) -> None:
+    def paint(self, painter: QPainter, page: PictureContents, area: QRect) -> None:
         """Paint an area of a page. Its top left corner is at the origin of the painter."""
+        painter.save()
+        painter.translate(-area.topLeft())
+        painter.fillRect(area, QColor(self.theme.surface))
+        if isinstance(page, DiagramSheet):
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            paint_primitives(painter, sheet_drawing(page, self.theme))
+        else:
+            self._paint_stages(painter, page)
+        painter.restore()
+
+    def _paint_stages(self, painter: QPainter, page: PicturePage) -> None:
         width, height = self.size
         captions = [self.caption(side.phrase) for side in page]
         needed = _MARGIN + max(sum(high for _, _, high in caption) for caption in captions)
         top = height - min(max(round(_BAND * self.theme.text_scale), needed), height // 2)
-        painter.save()
-        painter.translate(-area.topLeft())
-        painter.fillRect(area, QColor(self.theme.surface))
         for side, caption in zip(page, captions, strict=True):
             areas = stage_layout(
                 (width, top), self.theme.text_scale, has_ring=not side.is_logs_only
@@ -89,7 +105,6 @@ class PicturePainter:
                 painter.drawText(box, _CENTERED | Qt.TextFlag.TextDontClip, text)
                 box.translate(0, high)
             painter.translate(width, 0)
-        painter.restore()
 
     def caption(self, phrase: Text) -> list[tuple[str, QFont, int]]:
         """Return the headline and the quiet line, each with its font and its height."""
@@ -108,7 +123,7 @@ class PicturePainter:
 class PictureExport:
     """Writes a picture in small steps. The suffix of ``path`` is the format."""
 
-    page: PicturePage
+    page: PictureContents
     path: Path
     painter: PicturePainter
     title: str = ""
@@ -121,24 +136,27 @@ class PictureExport:
         encode = {".pdf": self._pdf, ".svg": self._svg}.get(self.path.suffix.lower(), self._png)
         write_atomically(self.path, encode(page, area))
 
-    def _pdf(self, page: PicturePage, area: QRect) -> bytes:
+    def _pdf(self, page: PictureContents, area: QRect) -> bytes:
         with PdfPages(self.title, area.size()) as pdf:
             pdf.begin_page()
             # The size of a page is rounded to whole points, so the background must be larger.
             self.painter.paint(pdf.painter, page, area.adjusted(0, 0, 2, 2))
         return pdf.data
 
-    def _png(self, page: PicturePage, area: QRect) -> bytes:
+    def _png(self, page: PictureContents, area: QRect) -> bytes:
         return png_bytes(self.painter.image(page, area))
 
-    def _svg(self, page: PicturePage, area: QRect) -> bytes:
+    def _svg(self, page: PictureContents, area: QRect) -> bytes:
         buffer, generator = QBuffer(), QSvgGenerator()
         generator.setOutputDevice(buffer)
         generator.setResolution(DPI)
         generator.setSize(area.size())
         generator.setViewBox(QRect(0, 0, area.width(), area.height()))
         generator.setTitle(self.title)
-        generator.setDescription(" ".join(side.sentence for side in page))
+        if isinstance(page, DiagramSheet):
+            generator.setDescription(sheet_description(page))
+        else:
+            generator.setDescription(" ".join(side.sentence for side in page))
         with QPainter(generator) as painter:
             self.painter.paint(painter, page, area)
         return re.sub(

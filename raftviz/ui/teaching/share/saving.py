@@ -8,14 +8,14 @@ from PySide6.QtGui import QGuiApplication, QImage
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.progress_bar import Work
-from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
+from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.teaching.lessons.sharing.run_choices import omission_text
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, ShareError
 from raftviz.ui.base.files.controller import EXPORT_CANCELED, DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT, THEMES, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
-from raftviz.ui.teaching.share.picture import PictureExport, PicturePainter
+from raftviz.ui.teaching.share.picture import PictureContents, PictureExport, PicturePainter
 
 _SUFFIXES = (".png", ".svg", ".pdf")
 
@@ -68,7 +68,9 @@ def copy_picture(context: AppContext, image: QImage | None = None) -> None:
     context.controller.show_status("The picture was copied. Paste it on your slide.")
 
 
-def ask_to_save_picture(context: AppContext, page: PicturePage, title: str, theme: Theme) -> None:
+def ask_to_save_picture(
+    context: AppContext, page: PictureContents, title: str, theme: Theme
+) -> None:
     """Ask for a file name, and save a picture."""
     kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in _SUFFIXES}
 

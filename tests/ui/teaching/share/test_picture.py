@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
+import attrs
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QImage
@@ -16,7 +17,9 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
+from raftviz.ui.stage.diagram.glyphs import ONLY_THE_END
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
+from raftviz.ui.teaching.share.diagram_picture import NOTHING_TO_DRAW, SHOWS_ONLY_END, period_sheet
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.export_form import ExportForm, RecordingForm
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PicturePainter
@@ -122,6 +125,43 @@ def test_a_png_has_the_colors_of_the_theme() -> None:
     assert image.pixelColor(0, 0).lightness() < 100
 
 
+@pytest.mark.parametrize(("times", "has_entry"), [("--to 40", False), ("--from 50", True)])
+def test_a_diagram_shows_the_chosen_period(times: str, has_entry: bool) -> None:
+    texts = texts_of(exported(f"own.raft a.svg --diagram {times}"))
+    assert ("x=7" in texts, "vote?" in texts) == (has_entry, not has_entry)
+
+
+def test_the_svg_of_a_diagram_describes_its_events() -> None:
+    assert "x=7" in ET.fromstring(exported("own.raft a.svg --diagram")).findtext("{*}desc")
+
+
+def test_a_diagram_has_the_chosen_width_and_theme() -> None:
+    image = QImage.fromData(exported("own.raft a.png --diagram --theme dark --size 1200x480"))
+    assert image.width() == pytest.approx(2 * 1200, rel=0.05)
+    assert image.pixelColor(0, 0).lightness() < 100
+
+
+def test_the_pdf_of_a_diagram_has_no_pixels() -> None:
+    assert b"/Subtype /Image" not in exported("own.raft a.pdf --diagram")
+
+
+@pytest.mark.slow
+def test_the_diagram_of_a_long_period_shows_its_end_and_says_so() -> None:
+    with Path("own.raft").open("a", encoding="utf-8") as file:
+        file.writelines(f"request y={value}\nrun 60ms\n" for value in range(20))
+    assert SHOWS_ONLY_END in raftviz("export", "own.raft", "a.svg", "--diagram").stderr
+    assert {ONLY_THE_END, "y=19"} <= {*texts_of(Path("a.svg").read_bytes())}
+
+
+def test_a_diagram_omits_the_events_that_a_question_hides(monkeypatch: pytest.MonkeyPatch) -> None:
+    session = RunSource.of(["own.raft"]).session()
+    session.seek(40_000)
+    asked = attrs.evolve(session.moment, secrecy=session.moment.secrecy.with_open_question)
+    monkeypatch.setattr(Session, "moment", asked)
+    (panel,) = period_sheet(session, 0, 150_000, PicturePainter(LIGHT)).panels
+    assert max(panel.places.diagram.events) < asked.count < len(session.branch)
+
+
 def test_an_animation_has_no_link() -> None:
     picture = AnimationPicture(SIZE, LIGHT)
     shown = [label.text() for label in picture.findChildren(QLabel) if label.isVisibleTo(picture)]
@@ -159,6 +199,13 @@ def test_the_stop_at_a_question_asks_it_and_hides_conclusions() -> None:
         ("own.raft a.gif --at 3", "--from"),
         ("own.raft a.gif --logs-only", ".svg"),
         ("own.raft a.svg --detail disk", "disks"),
+        ("own.raft a.gif --diagram", ".svg"),
+        ("own.raft a.svg --diagram --at 3", "--from"),
+        ("own.raft a.svg --diagram --logs-only", "--logs-only"),
+        ("a.plan.md a.pdf --diagram --stops", "--stops"),
+        ("own.raft a.svg --diagram --from 9 --to 3", "--to"),
+        ("own.raft a.svg --diagram --from 900", "150 ms"),
+        ("own.raft a.svg --diagram --from 300 --to 400", NOTHING_TO_DRAW),
     ],
 )
 def test_options_that_do_not_fit_write_nothing(command: str, words: str) -> None:
@@ -224,6 +271,16 @@ class TestTheWindow:
             person.window.command_actions["whiteboard"].trigger()
         person.window.command_actions["export-dialog"].trigger()
         assert QApplication.activeModalWidget().form.contents.isVisible()
+
+    def test_a_diagram_can_be_saved(self, person, dialog, tmp_path) -> None:
+        dialog.kinds["diagram"].click()
+        self.save_svg(person, dialog, tmp_path / "mine")
+        assert "vote?" in texts_of((tmp_path / "mine.svg").read_bytes())
+
+    def test_an_empty_diagram_cannot_be_saved(self, dialog: ExportDialog) -> None:
+        dialog.kinds["diagram"].click()
+        dialog.form.end.setValue(1)
+        assert not dialog.save.isEnabled()
 
     def test_an_added_suffix_replaces_no_file(self, person, dialog, tmp_path) -> None:
         (tmp_path / "v1.2.svg").write_bytes(b"mine")
