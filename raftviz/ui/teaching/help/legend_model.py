@@ -161,6 +161,15 @@ mark:next_index | nextIndex | The next entry that the leader will send to this f
 mark:read_index | Read index | A read waits at this server. The server must apply its log up to here
     before it answers.
 
+Message diagram
+diagram:lane | Lane | The important events of a server, in their order from left to right. The lane has the
+    color of the server's term. Click an arrow or a mark to see why it happened.
+diagram:roles | Timeout, win, step down | The server starts an election, becomes the leader, or stops leading.
+diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
+diagram:storage | Save, commit, snapshot | The server saves to its disk, commits entries, or stores a snapshot.
+diagram:faults | Crash, pause, restart | While the server does not run, its lane is dotted.
+diagram:stub | Not sent | A dashed line: the server has not sent this response. A lost message ends in a cross instead.
+
 Timeline
 band:follower | Follower | A thin line in the color of the term: the server is a follower.
 band:candidate | Candidate | A hatched band: the server is a candidate.

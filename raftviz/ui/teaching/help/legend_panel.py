@@ -12,6 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.panel import View
@@ -25,6 +26,7 @@ from raftviz.ui.stage.ring.shape_painter import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_timers
 from raftviz.ui.stage.timeline.scene import TimelinePicture
+from raftviz.ui.teaching.help.diagram_samples import LaneSample
 from raftviz.ui.teaching.help.legend_model import LegendRow, rows_for
 from raftviz.ui.teaching.help.legend_samples import Sample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
@@ -64,6 +66,10 @@ class SamplePainter:
                     paint_diagram(painter, sample, self._theme, self._style.font.family())
                 elif isinstance(sample, TimelinePicture):
                     paint_timeline_sample(painter, sample, self._style)
+                elif isinstance(sample, LaneSample):
+                    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+                    typeface = QtTypeface(self._style.font.family())
+                    paint_primitives(painter, sample.drawing(self._theme, typeface))
                 else:
                     paint_pieces(painter, sample, self._style, self._kept)
             self._pixmaps[id(sample)] = kept

@@ -42,10 +42,11 @@ from raftviz.ui.stage.timeline.scene import (
     timeline_picture,
 )
 from raftviz.ui.stage.timeline.shown_messages import Stream
+from raftviz.ui.teaching.help.diagram_samples import DIAGRAM_SAMPLES, LaneSample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
 LogsSample = tuple[Piece, ...]
-Sample = ClusterPicture | LogsSample | TimelinePicture
+Sample = ClusterPicture | LogsSample | TimelinePicture | LaneSample
 
 _X, _Y = WIDTH / 2, HEIGHT / 2
 _TILE = Box(_X - 24, _Y - 20, 48, 40)
@@ -122,6 +123,7 @@ def _arrow(
 
 SAMPLES: dict[str, Sample] = {
     **RING_SAMPLES,
+    **DIAGRAM_SAMPLES,
     # Cards
     "card": _card("leader"),
     "role:candidate": _card("candidate"),
