@@ -174,6 +174,9 @@ class Placement:
         if longest.arrow.end is None:
             for shift in (0.9, 0.5, 0, -0.5, -0.9):
                 yield -shift, token.moved(path[-1][0] + shift * face.half_w, path[-1][1])
+                # Several messages to one server end in the same row, so try the sender's row, too.
+                y = path[0][1] + copysign(self.pitch / 2, path[-1][1] - path[0][1])
+                yield 4 - shift, token.moved(path[0][0] + shift * face.half_w, y)
             return
         if path[2:]:
             for part in (0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95):
