@@ -102,7 +102,8 @@ class FrameDrawing(PanelDrawing):
                 break
         if scope.awaited is not None and scope.awaited in xs:
             branch, end, y = self.now.branch, xs[scope.awaited], bottom + 0.6 * font
-            words = duration_words(branch[scope.awaited].time_us - branch[scope.focus].time_us)
+            waited_us = branch[scope.awaited].time_us - branch[scope.focus].time_us
+            words = scope.delay_words or duration_words(waited_us)
             corners = (x, y - 0.6 * font), (x, y), (end, y), (end, y - 0.6 * font)
             yield Figure(polylines(corners), round_stroke(theme.text, 1.3))
             box = self._sizes.pill(words)

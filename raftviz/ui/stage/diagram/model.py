@@ -48,6 +48,8 @@ class DiagramScope:
     focus_words: str = ""
     awaited: int | None = None
     """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
+    delay_words: str = ""
+    """What this bracket says instead, for example because times on the whiteboard mean nothing."""
     you: int = 0
     shows_disks: bool = False
     other_end: Moment | None = None
