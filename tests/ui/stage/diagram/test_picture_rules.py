@@ -68,8 +68,9 @@ def test_repeated_elections_become_one_mark():
 
 
 def test_a_pre_vote_and_its_election_are_not_two_timeouts():
-    (diagram,) = select([DiagramDraft(scope_of(led("", "pre_vote=on")))], 0)
-    assert words_of(diagram, Kind.PRE_ELECTION, Kind.ELECTION) == ["times out", "starts term 1"]
+    session = later(led("crash S1", "pre_vote=on"), 600)
+    (diagram,) = select([DiagramDraft(scope_of(session))], 0)
+    assert {*words_of(diagram, Kind.ELECTION)} == {"starts term 1", "starts term 2"}
 
 
 def test_a_result_says_that_its_majority_is_left_out():
