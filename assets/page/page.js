@@ -214,6 +214,7 @@
       });
       this.band = element("div.band", this.why, this.more);
       const stage = element("div.stage", diagram.canvas, element("div.logs", logs.canvas), this.band);
+      if (this.sheets) stage.prepend((this.sheetArea = element("div.sheet")));
       stage.style.setProperty("--columns", `${this.diagram.size[0]}fr ${this.logs.size[0]}fr`);
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
       this.parts = {
@@ -281,6 +282,7 @@
       if (valueAt(this.logs.whiteboard, count)) this.held = count;
       this.followWave();
       this.showDiagram();
+      if (this.sheets) this.showSheet();
       const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
@@ -306,6 +308,16 @@
       const part = clamp((time - start[1]) / this.motion + this.rest, 0, 1);
       this.isMoving ||= part < 1;
       return 1 - part * part * (3 - 2 * part);
+    }
+
+    /** If the author shows a message diagram here, let it cover the ring and the logs. */
+    showSheet() {
+      const answers = slide.passages.filter((passage) => passage.question && passage.isRevealed).length;
+      const symbol = valueAt(this.sheets.tracks[answers], this.count);
+      if (!this.changes("sheet", symbol)) return;
+      this.sheetArea.hidden = !symbol;
+      this.contents.hidden = !!symbol;
+      if (symbol) this.sheetArea.replaceChildren(paintedCanvas(this.sheets.size, [[symbol, 0, 0]], data.symbols[symbol][4]));
     }
 
     showDiagram() {

@@ -19,6 +19,8 @@ class SpoilerGuard:
     """A function that returns what the open lesson requires. It starts from ``details``."""
     staged: Callable[[], Staging] | None = None
     """A function that returns the audience and the permissions of the open lesson or story."""
+    add_diagram: Callable[[Staging], Staging] | None = None
+    """A function that adds the diagram of the open slide."""
     is_slide: bool = False
     """Whether a class watches the session. A slide is simulated in advance, but shows only its past."""
     level: Details = USUAL_DETAILS
@@ -45,6 +47,8 @@ class SpoilerGuard:
     def staging(self) -> Staging:
         """The current audience of the session, and its permissions."""
         staging = self.staged() if self.staged else UNSTAGED
+        if self.add_diagram:
+            staging = self.add_diagram(staging)
         if self.decided_count:
             staging = attrs.evolve(staging, decided_count=self.decided_count)
         return attrs.evolve(staging, is_slide=True) if self.is_slide else staging

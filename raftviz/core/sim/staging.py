@@ -1,5 +1,6 @@
 """The audience of a run, and what this place permits. Each ``Moment`` carries both, beside its ``Secrecy``."""
 
+from collections.abc import Hashable
 from typing import NamedTuple
 
 import attrs
@@ -64,6 +65,8 @@ class Staging:
     permissions: Permissions = ALL_PERMITTED
     labels: ServerLabels = ()
     verdicts: tuple[VerdictMarks, ...] = ()
+    diagram: Hashable = None
+    """What an author shows in place of the stage. Its class is in a higher layer, so read it with ``diagram_of``."""
 
     @property
     def hides_moves(self) -> bool:

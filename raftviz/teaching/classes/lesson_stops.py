@@ -18,6 +18,7 @@ from raftviz.teaching.classes.embedded_files import (
     lessons_before_updates,
 )
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
+from raftviz.teaching.classes.slide_diagrams import stage_diagrams
 from raftviz.teaching.classes.slider_stops import slider_lesson, with_slider_stops
 from raftviz.teaching.classes.stop_choices import read_choices, unknown_stops
 from raftviz.teaching.classes.stop_names import PAUSE, named_stops
@@ -88,6 +89,7 @@ def _preparing(slide: Slide, source: LessonSource) -> Generator[None, None, Prep
     prepared.step_fault = lesson.step_fault(step)
     prepared.rehearsal = _without_stops(slide, lesson, text, steps)
     prepared.unknown_stops = yield from _checking_names(slide, lesson, prepared.rehearsal)
+    stage_diagrams(prepared)
     return prepared
 
 

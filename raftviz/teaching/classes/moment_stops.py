@@ -12,6 +12,7 @@ from raftviz.core.sim.units import instant_text
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.moments import ShownMoment, later_bookmarks
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.classes.slide_diagrams import stage_diagrams
 from raftviz.teaching.classes.stop_choices import (
     StopChoices,
     read_choices,
@@ -74,6 +75,7 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
             stops = [_before_vote(session, stop, prediction.asked) for stop in stops]
         stops = _with_question(stops, prediction, prepared.run, choices)
     prepared.add(stops)
+    stage_diagrams(prepared)
     return prepared
 
 

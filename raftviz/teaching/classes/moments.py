@@ -37,11 +37,14 @@ from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import QUESTIONS
 from raftviz.teaching.classes.moment_decisions import predicted_decision
+from raftviz.teaching.classes.stop_choices import stop_name
 from raftviz.teaching.classes.story_steps import STEP_NAME
 from raftviz.teaching.lessons.markup.escapes import escaped
+from raftviz.teaching.lessons.model.blocks import DiagramRequest
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
+from raftviz.teaching.lessons.parsing.diagram_settings import DIAGRAM_SETTINGS, read_diagram
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
@@ -68,6 +71,8 @@ SETTINGS = (
     "picture",
     "labels",
     "ask",
+    *DIAGRAM_SETTINGS,
+    "diagram_at",
 )
 RUNS = ("session", "recording")
 
@@ -81,6 +86,15 @@ LONGEST_US = 10 * US_PER_S
 """How long a slide waits for the condition ``until``. This much of a recording is stored after a moment."""
 
 _PICKED = {kind.__name__.removeprefix("Picked").lower(): kind for kind in get_args(Picked)}
+
+
+@attrs.frozen
+class MomentDiagram:
+    """The diagram of a slide, its beginning, and the names of its stops. Without names, all stops show it."""
+
+    request: DiagramRequest
+    start: Cursor
+    stops: tuple[str, ...]
 
 
 @attrs.frozen
@@ -102,6 +116,7 @@ class ShownMoment:
     """The words before the rows of a figure."""
     asks_at_stop: bool
     """Whether the setting ``ask`` names a time or the start, and not a bookmark."""
+    diagram: MomentDiagram | None = None
 
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
@@ -196,7 +211,21 @@ def reading_moment(
         comparison,
         *looks,
         asks_at_stop,
+        _diagram(session, moment, start),
     )
+
+
+def _diagram(session: Session, moment: Directive, start: Cursor) -> MomentDiagram | None:
+    settings = moment.settings(SETTINGS)
+    marks = {mark.name: Cursor(mark.branch, mark.count, mark.time_us) for mark in session.bookmarks}
+    request = read_diagram(moment, settings, marks, session.history.most_servers)
+    if request is None or request.is_off:
+        return None
+    if session.compared is not None:
+        raise ScriptError("a comparison cannot show a diagram; delete this line", request.line, 1)
+    names = filter(None, comma_separated(settings.get("diagram_at", ("", 0))[0]))
+    start = start if request.bookmark is None else marks[request.bookmark]
+    return MomentDiagram(request, start, tuple(map(stop_name, names)))
 
 
 def _story_end(session: Session) -> Cursor | None:
@@ -221,6 +250,17 @@ def picture_of(directives: Sequence[Directive]) -> str:
             raise moment.error("“picture” must be stage, logs or figure", at)
         return keyword(text)
     return "stage"
+
+
+def has_diagram(directives: Sequence[Directive]) -> bool:
+    """Return whether a slide has readable settings that ask for a diagram."""
+    with contextlib.suppress(ScriptError):
+        return any(
+            "diagram" in directive.settings(SETTINGS)
+            for directive in directives
+            if directive.name == "moment"
+        )
+    return False
 
 
 def later_bookmarks(session: Session) -> list[Bookmark]:

@@ -1,7 +1,7 @@
 """The run of a slide, and the stops between which a teacher moves."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
 from itertools import takewhile
@@ -10,6 +10,7 @@ import attrs
 
 from raftviz.core.session.selection import Picked, server_of
 from raftviz.core.session.session import Session
+from raftviz.core.session.staged_diagram import StagedDiagram
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.needs import Need, Needs
@@ -27,7 +28,13 @@ from raftviz.teaching.lessons.model.pointing import without_answers
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, shared_step, sides_of
+from raftviz.teaching.lessons.sharing.shared_run import (
+    DiagramCue,
+    Prediction,
+    SharedRun,
+    shared_step,
+    sides_of,
+)
 
 _FIGURE_SPEED = Fraction(1, 5)
 """A figure shows no messages, so the class need not wait for them."""
@@ -81,11 +88,13 @@ class PreparedSlide:
     all_stops: list[Stop] = attrs.field(factory=list)
     """The stops, and those that the teacher has removed."""
     unknown_stops: list[ScriptError] = attrs.field(factory=list)
-    """The lines of ``{stops}`` whose stops the run lacks. The slide is shown without them."""
+    """The lines that name stops, or parts of a diagram, that the run lacks. The slide is shown without them."""
     step_fault: str = ""
     """An error message if the slide links to an unknown step. The slide then shows the whole lesson."""
     rehearsal: "PreparedSlide | None" = None
     """A separate run of the slide's lesson. It finds later stops while the class sees an earlier one."""
+    diagram_at: Callable[[Stop], StagedDiagram | None] | None = None
+    """If a moment has a diagram, a function that returns it for the stops that show it."""
 
     def __attrs_post_init__(self) -> None:
         guard, names = self.session.spoilers, self.session.moment.naming.clients.values()
@@ -149,7 +158,7 @@ class PreparedSlide:
 
     @property
     def picture(self) -> str:
-        """One of ``PICTURES``."""
+        """One of ``PICTURES``. A diagram takes the place of each of them."""
         return self.moment.picture if self.moment else "stage"
 
     @property
@@ -310,4 +319,20 @@ class PreparedSlide:
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction, names))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
-        return attrs.evolve(shared, has_cluster=self.has_cluster)
+        return attrs.evolve(
+            shared, has_cluster=self.has_cluster, diagrams=tuple(self._diagram_cues(end))
+        )
+
+    def _diagram_cues(self, end: Cursor) -> Iterator[DiagramCue]:
+        """Yield the picture on the way to each stop of a moment. The stage follows the last one."""
+        if self.diagram_at is None:
+            return
+        first = answers = 0
+        for stop in (stop for stop in self.stops if stop.cursor.branch is end.branch):
+            count = stop.cursor.count
+            # If no event leads to the answer, its picture must not replace that of the question.
+            if count < first and stop.state and stop.state.current.is_revealed(0):
+                answers = 1
+            yield DiagramCue(min(first, count), answers, self.diagram_at(stop))
+            first = count + 1
+        yield DiagramCue(first, 0, None)

@@ -114,7 +114,7 @@ def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
     texts = [_own_text(source, stop) for stop in stops]
     # Many rows are high and narrow, so they leave more room beside them than below them.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
-    is_narrow = slide.picture == "figure" or has_many_rows
+    is_narrow = (slide.picture == "figure" or has_many_rows) and not slide.diagram_at
     has_column = (
         len(slide.steps) > 1
         or source.has_list
@@ -202,7 +202,8 @@ def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
     if slide.run is None or question is None:
         return sum(map(width_in_letters, prose)) > 2 * _LONGEST_IN_COLUMN
-    if text.explains and slide.picture == "figure":  # Without a ring, the picture can give up room.
+    # Without a ring, the picture can give up room. A diagram needs its width.
+    if text.explains and slide.picture == "figure" and not slide.diagram_at:
         prose.append(question.because)
     choices = question.choices(slide.run.lesson.servers).values()
     return (

@@ -17,7 +17,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.lesson_stops import preparing_lesson
 from raftviz.teaching.classes.moment_stops import prepare_moment
-from raftviz.teaching.classes.moments import reading_moment
+from raftviz.teaching.classes.moments import has_diagram, reading_moment
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.teaching.classes.slider_stops import sliders_of
@@ -88,8 +88,8 @@ def preparing(
 
 
 def stop_faults(slide: Slide, folder: Path) -> Iterator[LessonFault]:
-    """Yield the errors in a slide's ``{stops}``. ``folder`` contains the plan."""
-    if slide.stops is None:
+    """Yield the errors in a slide's ``{stops}`` and diagram. ``folder`` contains the plan."""
+    if slide.stops is None and not has_diagram(slide.directives):
         return
     try:
         prepared = result_of(preparing(slide, folder, ()))
@@ -100,7 +100,7 @@ def stop_faults(slide: Slide, folder: Path) -> Iterator[LessonFault]:
         if isinstance(cause, ScriptError):
             yield LessonFault(cause.line, cause.message)
         elif not isinstance(cause, LessonNotFoundError):  # The lesson can be in another folder.
-            yield LessonFault(slide.stops.line, str(error))
+            yield LessonFault((slide.stops or slide).line, str(error))
 
 
 def lesson_slide(lesson: Lesson, step: LessonStep | None = None) -> Slide:

@@ -12,6 +12,7 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader
@@ -78,6 +79,11 @@ class StopPage:
     def text(self) -> str:
         """All texts except the title and the choices."""
         return " ".join((*self.paragraphs, self.question, self.because))
+
+    @property
+    def has_diagram(self) -> bool:
+        """Whether a diagram takes the place of the ``picture``."""
+        return any(diagram_of(side.moment) for side in self.sides)
 
     @property
     def without_ring(self) -> "StopPage":
@@ -202,6 +208,7 @@ def _look(sides: PicturePage) -> list[object]:
     return [
         (
             len(side.violations),
+            diagram_of(side.moment) is None,
             side.moment.network,
             [
                 (host.status, type(host.server.role), host.server.log, host.server.commit_index)
@@ -224,8 +231,8 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
     page = attrs.evolve(page, sides=_unmarked(page.sides))
     if question is not None:
         yield _question_page(page, question, servers, texts)
-    elif texts and (is_history or not step.step.all(Task)):
-        has_run = step.step.has_work or step.step.all(LessonAction)
+    elif texts and (is_history or page.has_diagram or not step.step.all(Task)):
+        has_run = page.has_diagram or step.step.has_work or step.step.all(LessonAction)
         yield attrs.evolve(page.with_prose(*texts), sides=page.sides if has_run else ())
 
 

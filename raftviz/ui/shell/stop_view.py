@@ -7,6 +7,7 @@ from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent
 
 from raftviz.core.session.selection import Picked, PickedServer
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.teaching.classes.stop_pages import longest_log
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -56,6 +57,9 @@ class StopView(Overlay):
     def _remove(self) -> None:
         for signal in self._signals:
             signal.disconnect(self._follow)
+        self._controller.own_session.spoilers.add_diagram = None  # The run can stay open.
+        self._window.stage.show_moment(self._controller.session.moment)
+        self._window.stage.set_pointing(pointing=False)
         self.hide()
         self.deleteLater()
 
@@ -64,11 +68,14 @@ class StopView(Overlay):
         session, detour = self._controller.session, self._show.detours.current
         shown, origin = self._show.shown, self._show.detours.origin
         is_other_run = bool(self._show.detours.title)
+        is_pointing = self._show.pointer.is_active
+        self._window.stage.set_pointing(pointing=is_pointing)
         if (
             shown is None
             or shown.session is not origin
             or shown.picture != "figure"
             or is_other_run
+            or (diagram_of(session.moment) and not is_pointing)
         ):
             self.hide()
             return

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterable
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
 import attrs
-from PySide6.QtCore import QPointF, QRectF, QSize, QVariantAnimation
+from PySide6.QtCore import QPointF, QRectF, QSize, QVariantAnimation, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
@@ -12,6 +13,7 @@ from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import Picked, PickedEntry, server_of
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_question import PictureQuestion
@@ -34,9 +36,14 @@ from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.slide_outline import SlideOutline
 
+if TYPE_CHECKING:
+    from raftviz.ui.stage.diagram.staged_view import StagedDiagramView
+
 
 class Stage(QWidget):
-    """Shows the servers, the messages and the logs of one branch at one time."""
+    """Shows the servers, the messages and the logs of one branch at one time, or an author's diagram."""
+
+    pointing_changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
@@ -53,7 +60,10 @@ class Stage(QWidget):
         self._next_violations: tuple[Violation, ...] = ()
         self._is_playing = self._has_reduced_motion = False
         self._has_bug_badge = self._has_empty_logs = True
-        self._is_quiet = False
+        self._is_quiet = self.is_pointing = False
+        self._slide_zoom: float | None = None
+        self.diagram: StagedDiagramView | None = None
+        """The view that covers the ring and the logs. It exists once a moment has had a diagram."""
         self._slide: SlideOutline | None = None
         self._theme = LIGHT
         self._frame: StageFrame | None = None
@@ -167,6 +177,7 @@ class Stage(QWidget):
             if self._slide:
                 state = outlined(state, self._slide.ring)
             self._state, self._state_of = state, of
+            self._show_diagram()
         clock = AT_REST
         if not self._has_reduced_motion and not moment.secrecy.hides_cluster:
             is_resting = self._rest.state() is QVariantAnimation.State.Running
@@ -183,6 +194,40 @@ class Stage(QWidget):
         )
         if can_change and (before is None or before.state is not frame.state):
             self._place_parts()
+
+    def set_pointing(self, *, pointing: bool) -> None:
+        """Set whether a teacher chooses what to act on. Then no diagram covers the servers."""
+        if pointing != self.is_pointing:
+            self.is_pointing = pointing
+            self._show_diagram()
+            self.pointing_changed.emit()
+
+    @property
+    def shows_diagram(self) -> bool:
+        """Whether a diagram takes the place of the ring and the logs."""
+        has_diagram = self._moment is not None and diagram_of(self._moment) is not None
+        return has_diagram and not (self.is_pointing or self.canvas.planner.is_active)
+
+    def _show_diagram(self) -> None:
+        is_shown = self.shows_diagram
+        if is_shown and self.diagram is None:
+            from raftviz.ui.stage.diagram.staged_view import StagedDiagramView  # noqa: PLC0415 - slow to import
+
+            self.diagram = StagedDiagramView(self._theme)
+            self.diagram.setParent(self)
+            self.diagram.stackUnder(self.moving_entries)
+            self.moving_entries.stackUnder(self.diagram)
+        if self.diagram is None or self._moment is None:
+            return
+        self.diagram.setGeometry(self.rect())
+        self.diagram.show_moment(self._moment, self._violations, self._slide_zoom)
+        # Tab must not reach covered cards. On a slide, they keep the focus for the keys of the talk.
+        is_covered = is_shown and not self._moment.staging.is_slide
+        parts = (self.diagram, not is_shown), (self.canvas, is_covered), (self.logs, is_covered)
+        for part, is_hidden in parts:
+            if is_hidden and part.hasFocus():
+                self.setFocus()  # Otherwise Qt chooses a button, which the space bar would press.
+            part.setHidden(is_hidden)
 
     def _show_cards(self) -> None:
         if frame := self._frame:
@@ -268,6 +313,8 @@ class Stage(QWidget):
         self._theme = self.moving_entries.theme = theme
         self.canvas.set_theme(theme)
         self.logs.set_theme(theme)
+        if self.diagram:
+            self.diagram.set_theme(theme)
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
         """Set whether messages, timers and entries move in steps instead of smoothly."""
@@ -283,7 +330,7 @@ class Stage(QWidget):
 
     def set_slide_zoom(self, zoom: float | None) -> None:
         """Show the picture as a slide, with texts that are larger by this factor. None ends this."""
-        self._zoom = zoom or 1.0
+        self._slide_zoom, self._zoom = zoom, zoom or 1.0
         self.logs.set_slide_zoom(zoom)
         self.set_text_scale(self._text_scale)
 
@@ -307,4 +354,5 @@ class Stage(QWidget):
         logs = areas.logs._replace(h=areas.logs.h - self.canvas.planner.bar_height)
         for part, box in ((self.canvas, areas.ring), (self.logs, logs)):
             part.setGeometry(QRectF(box.x, box.y, box.w, box.h).toRect())
+        self._show_diagram()
         self._show_cards()

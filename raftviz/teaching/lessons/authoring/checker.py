@@ -14,6 +14,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.answer_checks import (
     check_answers,
 )
+from raftviz.teaching.lessons.authoring.diagram_checks import check_diagrams
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_length import (
     words_of,
@@ -113,6 +114,8 @@ def _check_runs(
             # The next runs would often have the same errors. So stop after the first run with
             # errors.
             break
+    else:
+        faults += check_diagrams(lesson)
     return sorted(faults, key=lambda fault: fault.line)
 
 

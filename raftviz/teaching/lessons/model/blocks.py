@@ -153,6 +153,19 @@ class Solution(StatementBlock):
 
 
 @attrs.frozen
+class DiagramRequest:
+    """An author's settings for a diagram. Without a ``bookmark``, it begins with its step or its slide."""
+
+    line: int
+    bookmark: str | None
+    servers: frozenset[int]
+    followed: tuple[int, int] | None
+    """The server and the index of an entry to follow."""
+    is_off: bool
+    """Whether the author asks for the stage again."""
+
+
+@attrs.frozen
 class ViewDirective(Block):
     """Changes that a lesson makes to the window.
 
@@ -171,6 +184,7 @@ class ViewDirective(Block):
     """Like ``hides_conclusions``, this applies to the whole step."""
     hides_cards: bool = False
     """Whether the window omits the cards of the servers until the step's questions are answered."""
+    diagram: DiagramRequest | None = attrs.field(default=None, repr=False)
 
 
 @attrs.frozen

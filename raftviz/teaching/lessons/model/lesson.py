@@ -16,6 +16,7 @@ from raftviz.system.input_errors import did_you_mean
 from raftviz.teaching.lessons.markup.pointer_marks import is_pointer
 from raftviz.teaching.lessons.model.blocks import (
     Block,
+    DiagramRequest,
     Hint,
     LessonAction,
     PlayedAction,
@@ -23,6 +24,7 @@ from raftviz.teaching.lessons.model.blocks import (
     SliderBlock,
     SliderTask,
     Task,
+    ViewDirective,
     WritingTask,
 )
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
@@ -60,6 +62,15 @@ class LessonStep:
     def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
         """Return the blocks of this type, in order."""
         return [block for block in self.blocks if isinstance(block, kind)]
+
+    @cached_property
+    def diagrams(self) -> dict[int, DiagramRequest]:
+        """The diagrams that the step asks for, by the indexes of their blocks."""
+        return {
+            at: block.diagram
+            for at, block in enumerate(self.blocks)
+            if isinstance(block, ViewDirective) and block.diagram
+        }
 
     @cached_property
     def block_needs(self) -> tuple[Needs, ...]:

@@ -29,6 +29,7 @@ _SETTING_FOR_LISTS = re.compile(
 )
 _ONLY_SHOWN = ("hint", "notes", "proof", "attempt", "labels", "idea")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
+_DIAGRAM = re.compile(r"^(?:diagram|lanes|follow):.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
 OWN_LESSON = "homework-"
@@ -62,8 +63,8 @@ def evenly_spaced(data: bytes) -> bytes:
 
 
 def _without_show(watch: re.Match[str]) -> str:
-    """Return a ``{watch}`` without its line ``show``, or nothing if it has only this line."""
-    rest, found = _SHOW.subn("", watch[2])
+    """Return a ``{watch}`` without its diagram and its line ``show``, or nothing if ``show`` was all the rest."""
+    rest, found = _SHOW.subn("", _DIAGRAM.sub("", watch[2]))
     return "" if found and not rest.strip() else watch[1] + rest + watch[3]
 
 

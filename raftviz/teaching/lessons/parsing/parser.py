@@ -63,6 +63,7 @@ from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.challenge_rules import read_rules
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
+from raftviz.teaching.lessons.parsing.diagram_settings import DIAGRAM_SETTINGS, read_diagram
 from raftviz.teaching.lessons.parsing.directive import (
     Directive,
     heading_mistake,
@@ -488,7 +489,7 @@ class _LessonReader:
 
     def watch(self, directive: Directive) -> Block:
         values = directive.settings(
-            {"panels", "speed", "highlight", "pause", "select", "show", "hide"}
+            {"panels", "speed", "highlight", "pause", "select", "show", "hide", *DIAGRAM_SETTINGS}
         )
         servers = ["leader", *map(server_name, range(1, self.servers + 1))]
 
@@ -526,6 +527,7 @@ class _LessonReader:
             "conclusions" in hidden,
             read_details(values, directive.error, ("conclusions", "cards")),
             hides_cards="cards" in hidden,
+            diagram=read_diagram(directive, values, self.draft.bookmarks, self.servers),
         )
 
     def _speed(self, directive: Directive, text: str, at: int) -> Fraction:

@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.core.session.staged_diagram import StagedDiagram
 from raftviz.core.sim.decisions.compared_entries import compared_entries
 from raftviz.core.sim.details import DetailChange, Details
 from raftviz.core.sim.history import History
@@ -49,7 +50,10 @@ def continued_question(progress: StepProgress) -> Question | None:
 
 
 def staging_of(
-    history: History, progress: StepProgress, permissions: Permissions = ALL_PERMITTED
+    history: History,
+    progress: StepProgress,
+    permissions: Permissions = ALL_PERMITTED,
+    diagram: StagedDiagram | None = None,
 ) -> Staging:
     """Return the student's part in a step."""
     return Staging(
@@ -58,6 +62,7 @@ def staging_of(
         is_lesson=True,
         permissions=permissions,
         labels=progress.step.labels,
+        diagram=diagram,
         verdicts=tuple(
             VerdictMarks(
                 stop_of(history, answer) or answer.count, compared_entries(answer.decision)

@@ -63,7 +63,10 @@ class RaftAttempt(Detour):
         self.history.planned_servers = replay.history.planned_servers
         self.server_aliases = dict(run.session.server_aliases)
         permissions = attrs.evolve(run.staging.permissions, refusal="")
-        staging, secrecy = attrs.evolve(run.staging, permissions=permissions), run.secrecy
+        staging, secrecy = (
+            attrs.evolve(run.staging, permissions=permissions, diagram=None),
+            run.secrecy,
+        )
         self.spoilers.staged, self.spoilers.of_lesson = lambda: staging, lambda: secrecy
         prepared = len(_repeated_actions(run.current.student_start))
         own = sorted(self.branch.act_numbers(0, self.count))[prepared:]

@@ -15,6 +15,7 @@ from itertools import chain
 import attrs
 
 from raftviz.core.session.session import Session
+from raftviz.core.session.staged_diagram import DiagramStop, StagedDiagram
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Moment
@@ -39,12 +40,13 @@ from raftviz.teaching.lessons.running.open_questions import (
     staging_of,
 )
 from raftviz.teaching.lessons.running.outlook import DeadEnd, LookAhead
-from raftviz.teaching.lessons.running.passage_texts import PassageText
+from raftviz.teaching.lessons.running.passage_texts import PassageText, work_of
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.replays import Demonstration
 from raftviz.teaching.lessons.running.reveals import RevealPlayer
 from raftviz.teaching.lessons.running.run_progress import LessonState, RunProgress
 from raftviz.teaching.lessons.running.solver import StepSolver
+from raftviz.teaching.lessons.running.step_diagrams import seen_with_result, step_diagram
 from raftviz.teaching.lessons.running.step_observer import StepObserver
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress, shared_events
 from raftviz.teaching.lessons.running.stop_contexts import stop_context_of
@@ -132,17 +134,39 @@ class LessonRun:
     def staging(self) -> Staging:
         """The student's part in the current step. On a slide, actions happen in a copy, so all are permitted."""
         if self.is_slide:
-            return staging_of(self.session.history, self.current)
+            return staging_of(self.session.history, self.current, diagram=self._diagram)
         counts_clicks = self.lesson.lists_moves and not self.lesson.counts_moves
         permissions = Permissions(
             self._refusal, self._forbidden, NOT_IN_CHALLENGE, self.lesson.lists_moves, counts_clicks
         )
-        staging = staging_of(self.session.history, self.current, permissions)
+        staging = staging_of(self.session.history, self.current, permissions, self._diagram)
         if self.session.count < min(self.current.student_start.count, self.current.position.count):
             staging = attrs.evolve(staging, labels=())  # The roles begin with the step.
         # A passage before the decision keeps the ring with which the student has read it.
         is_earlier = self.session.count < staging.decided_count
         return attrs.evolve(staging, decided_count=0) if is_earlier else staging
+
+    @property
+    def _diagram(self) -> StagedDiagram | None:
+        """The diagram of the passage that the student reads. While actions play, it has room for their end."""
+        step, session = self.current, self.session
+        diagram = step_diagram(session, step, self._pictured_blocks) if step.step.diagrams else None
+        if diagram is None or self.passages.opened:
+            return diagram
+        return attrs.evolve(diagram, stops=(DiagramStop.at(session, step.position, self.secrecy),))
+
+    @property
+    def _pictured_blocks(self) -> int:
+        """The number of blocks before the place in the step that the picture belongs to."""
+        step = self.current
+        if opened := self.passages.opened:
+            passage = opened.text.passage
+            if opened.text.is_result:
+                return seen_with_result(step, passage)
+            return min(work_of(step, passage), default=len(step.step.blocks))
+        if step.answers and (self.reveals.approached or self.passages.waits):
+            return max(step.answers)
+        return self.seen_blocks
 
     @property
     def _refusal(self) -> str:

@@ -24,6 +24,7 @@ from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.open_questions import secrecy_of, staging_of
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_diagrams import seen_with_result, step_diagram
 from raftviz.teaching.lessons.running.step_progress import Answer
 
 
@@ -141,7 +142,10 @@ def _solved_part(
             session.spoilers.details,
             session.spoilers.given,
         )
-        staging = staging_of(session.history, progress)
+        seen = seen_with_result(progress, progress.step.passage_at(at))
+        staging = staging_of(
+            session.history, progress, diagram=step_diagram(session, progress, seen)
+        )
         return StepPart(blocks, positions, result, secrecy, staging, answer, deciding is not None)
     result, branch = progress.position, progress.done_tasks.get(at, start.cursor).branch
     shared = max(start.cursor.count, result.branch.shared_with(branch))

@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.explain.captions.point import point_at
 from raftviz.core.session.session import Session
+from raftviz.core.session.staged_diagram import DiagramStop, diagram_of, with_diagram
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
@@ -68,7 +69,10 @@ def part_pictures(run: LessonRun, part: StepPart) -> Iterator[PictureSide]:
         seen = part.end.moment if is_same else attrs.evolve(moment, secrecy=secrecy)
         yield _picture(session, seen, stop_context_of(part.end.state.current, seen))
         return
-    yield from pictures_before(session, first, result, part.secrecy, part.staging)
+    if diagram := diagram_of(moment):
+        stop = DiagramStop.at(session, result, part.secrecy)
+        moment = with_diagram(moment, attrs.evolve(diagram, stops=(stop,)))
+    yield from pictures_before(session, first, result, part.secrecy, moment.staging)
     if not answer and result == part.end.cursor:
         yield _picture(session, part.end.moment, _context_at(part.end))
     elif answer and part.is_decided_by_event:

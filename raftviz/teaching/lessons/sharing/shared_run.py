@@ -9,6 +9,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import MAX_EVENTS_OF_A_LESSON, Session
+from raftviz.core.session.staged_diagram import DiagramStop, StagedDiagram, with_diagram
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.stretch import Stretch
@@ -37,6 +38,7 @@ from raftviz.teaching.lessons.model.pointing import without_answers
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
+from raftviz.teaching.lessons.running.step_diagrams import step_diagram
 from raftviz.teaching.lessons.running.step_progress import shared_events
 from raftviz.teaching.lessons.running.stop_contexts import answer_context
 from raftviz.teaching.lessons.sharing.lesson_parts import (
@@ -151,6 +153,15 @@ class Fork:
 
 
 @attrs.frozen
+class DiagramCue:
+    """After these numbers of events and of revealed answers, a page shows this diagram, or the stage."""
+
+    count: int
+    answers: int
+    diagram: StagedDiagram | None
+
+
+@attrs.frozen
 class SharedRun:
     """A run on a shared page. A comparison has two stretches, and all other runs have one.
 
@@ -187,6 +198,21 @@ class SharedRun:
     proof: tuple[str, ...] = ()
     tells_news: bool = False
     """Whether a pause tells the newest news, as in free play. Lessons and slides tell the last milestone."""
+    diagrams: tuple[DiagramCue, ...] = ()
+
+    def diagram_at(self, count: int, answers: int) -> StagedDiagram | None:
+        """Return the diagram after these numbers of events and of revealed answers."""
+        reached = [cue for cue in self.diagrams if cue.count <= count and cue.answers <= answers]
+        return reached[-1].diagram if reached else None
+
+    def diagram_moments(self, answers: int) -> Iterator[Moment]:
+        """Yield the moments that readers can reach after this number of revealed answers, with their diagrams."""
+        waiting = [passage for passage in self.passages if isinstance(passage, Prediction)][
+            answers:
+        ]
+        for moment in attrs.evolve(self, passages=tuple(waiting)).moments(self.stretches[0]):
+            if not waiting or moment.count <= waiting[0].known.count:
+                yield with_diagram(moment, self.diagram_at(moment.count, answers))
 
     @property
     def texts(self) -> list[str]:
@@ -274,7 +300,8 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
         lesson.pictures,
         shows_notes=False,
         secrecy=without_answers(run.secrecy, step.predictions),
-        staging=run.staging,
+        staging=attrs.evolve(run.staging, diagram=None),
+        diagrams=tuple(_diagram_cues(run, parts)) if step.diagrams else (),
         has_cluster=lesson.has_cluster and not step.is_only_study,
         study=step.study,
         parts=parts_of_step(lesson, number, hides_bug=run.session.history.is_bug_hunt),
@@ -283,6 +310,27 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
         closing=_on_last_branch(parts[-2].result, end) if follows_answer else end,
         proof=proof_texts(step),
     )
+
+
+def _diagram_cues(run: LessonRun, parts: Sequence[StepPart]) -> Iterator[DiagramCue]:
+    """Yield the picture of each part of a solved step. A diagram grows up to the last part that shows it."""
+    session, end = run.session, parts[-1].end.cursor
+    diagrams = [
+        step_diagram(session, run.current, part.start.state.current.block_index) for part in parts
+    ]
+    for at, (part, diagram) in enumerate(zip(parts, diagrams, strict=True)):
+        stops = tuple(
+            DiagramStop.at(session, _on_last_branch(position.cursor, end), position.moment.secrecy)
+            for other, shown in zip(parts, diagrams, strict=True)
+            for position in (other.start, other.end)
+            if diagram and shown == diagram and not position.moment.secrecy.hides_cluster
+        )
+        closes = at and part.is_last and parts[at - 1].answer and only_closes(part)
+        start = _on_last_branch(parts[at - 1].result if closes else part.start.cursor, end)
+        answers = sum(bool(earlier.answer) for earlier in parts[:at])
+        yield DiagramCue(
+            start.count, answers, attrs.evolve(diagram, stops=stops) if diagram else None
+        )
 
 
 def _on_last_branch(position: Cursor, end: Cursor) -> Cursor:

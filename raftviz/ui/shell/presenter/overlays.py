@@ -109,7 +109,8 @@ class Spotlight(Overlay):
         overlays = self._window.stage.findChildren(Overlay)
         covers = [overlay for overlay in overlays if overlay is not self and overlay.isVisible()]
         path = self._card_in(covers[-1], server) if covers else self._circle_on_ring(server)
-        if path.isEmpty():
+        if path.isEmpty() or self._window.stage.shows_diagram:
+            path.clear()
             path.addRect(QRectF(self.rect()))
         return path
 

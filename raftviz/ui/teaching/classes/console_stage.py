@@ -31,6 +31,7 @@ class ConsoleStage(QWidget):
         column_layout(self, stage, margins=0)
         connect_pointer(controller, stage.canvas)
         stage.logs.picked.connect(controller.select)
+        context.get(Stage).pointing_changed.connect(self._show_pointing)
         controller.add_view(self)
         controller.time_advanced.connect(self._show_time)
         for signal in (controller.state_changed, controller.selection_changed):
@@ -45,6 +46,9 @@ class ConsoleStage(QWidget):
             self._show_playback,
         ):
             show()
+
+    def _show_pointing(self) -> None:
+        self.stage.set_pointing(pointing=self._context.get(Stage).is_pointing)
 
     @guarded
     def _show_playback(self) -> None:

@@ -307,7 +307,7 @@ class SlideShow(QObject):
             elif self.shown is not None and self.shown.unknown_stops:
                 unknown = as_sentence(self.shown.unknown_stops[0].message)
                 self._controller.show_status(
-                    f"Slide {number + 1} lists a stop that does not exist, and skips it. {unknown}"
+                    f"Slide {number + 1} names something that does not exist, and skips it. {unknown}"
                 )
             elif slide.warnings and not self._context.window.isFullScreen():
                 self._controller.show_status(self.cache.problem_of(slide))

@@ -64,6 +64,7 @@ from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
+from raftviz.ui.teaching.share.staged_diagrams import sheet_tracks
 from raftviz.ui.teaching.share.story_pictures import wrong_decisions
 
 MAX_SYMBOLS = 100_000
@@ -255,11 +256,16 @@ class PageExport:
         ]
         has_timeline = PagePart.TIMELINE in run.parts
         charts = (yield from timelines(self._charts, stretch, marks, run)) if has_timeline else []
+        has_sheets = run.diagrams and stretch is run.stretches[0]
+        sheets = (
+            {"sheets": (yield from sheet_tracks(self._drawings, run, size))} if has_sheets else {}
+        )
         return {
             **sentences.data,
             **stage.data,
             **(pauses.data if run.tells_news else {}),
             "rests": rests,
+            **sheets,
             "panels": (yield from self._panels(run, stretch)),
             "timelines": charts,
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),

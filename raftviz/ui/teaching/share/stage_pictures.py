@@ -11,6 +11,8 @@ from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
+from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
@@ -31,6 +33,7 @@ from raftviz.ui.teaching.share.chart_tracks import ChartSymbols
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+from raftviz.ui.teaching.share.staged_diagrams import sheet_symbol
 
 FINGER_PX = 44
 """The least width and height of what a student taps."""
@@ -38,6 +41,7 @@ FINGER_PX = 44
 _WIDTH, _HEIGHT = 720, 420
 """The size of the stage. It fills the width of an upright tablet."""
 
+_DIAGRAM_SIZE = 840, 490
 _HEADINGS_PX, _ROW_PX = 105, 58
 _RING_HEIGHT, _WIDEST = 260, 2400
 
@@ -62,6 +66,7 @@ class StagePictures:
         self._drawings, self._spots = drawings, Table()
         self._shapes, self._typeface = ShapeSymbols(self._drawings, family), QtTypeface(family)
         self.charts = ChartSymbols(self._drawings)
+        self._growing = GrowingDiagram(*_DIAGRAM_SIZE, family, _TEXT_PX)
 
     @property
     def data(self) -> dict[str, object]:
@@ -76,7 +81,16 @@ class StagePictures:
         highlighted: frozenset[Picked] = frozenset(),
     ) -> dict[str, Any]:
         """Return the picture of the stage. ``answers`` has the value of each object that students can tap."""
-        answers = answers or {}
+        answers, moment = answers or {}, picture.moment
+        around = {
+            "caption": str(picture.phrase),
+            "isHarm": picture.is_violation,
+            "panels": panels.at(moment) if panels else (),
+        }
+        if not answers and (sheet := self._growing.sheet_at(moment, picture.violations)):
+            spot = self._spots.number((sheet_symbol(self._drawings, sheet, moment), 0, 0))
+            words = sheet_description(sheet, moment)
+            return {**around, "size": _DIAGRAM_SIZE, "spots": [spot], "words": words, "targets": []}
         frame = still_frame(picture.moment, picture.violations, picture.subject)
         frame = attrs.evolve(frame, state=quieted(frame.state), subject=frame.subject.unmarked())
         table = logs_table(frame.state, frame.subject)
@@ -106,10 +120,8 @@ class StagePictures:
         return {
             "size": areas.size,
             "spots": [*map(self._spots.number, spots)],
-            "caption": str(picture.phrase),
-            "isHarm": picture.is_violation,
+            **around,
             "words": f"{ring_text(ring, state.servers, state.moment.naming)} {cards_text(table)}",
-            "panels": panels.at(picture.moment) if panels else (),
             "targets": [_target(picked, answers[picked], box) for picked, box in boxes.items()],
         }
 

@@ -17,6 +17,7 @@ from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.staged_layout import SLIDE_FONT_PX, GrowingDiagram, paint_sheet
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.grid import LogsRoom
@@ -35,6 +36,7 @@ PAGE_SIZE = (1280, 720)
 
 _MARGIN, _GAP, _TITLE = 44, 28, 62
 _RING_WIDTH, _RING_ZOOM, _TEXT_PX = 620, 1.4, 18
+_DIAGRAM_SHARE = 0.75
 
 _LEAST_STAGE, _BESIDE_TEXTS = 0.6, 0.64
 """The part of the height that the stage keeps above texts, and the part of the width that rows take beside them."""
@@ -69,6 +71,8 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
             texts.paint(painter, body.adjusted(0, 0, -80, -40), 38)
         elif len(page.sides) > 1:
             _comparison(painter, body, page, texts)
+        elif page.has_diagram:
+            _diagram_and_texts(painter, body, page, texts)
         elif page.picture == "figure":
             state = still_frame(page.sides[0].moment, page.sides[0].violations).state
             paint_figure_and_texts(painter, body, state, page.columns, page.labels, texts)
@@ -115,6 +119,16 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
         texts.paint(painter, area.adjusted(0, high + 8, 0, 0), 30)
         return
     texts.paint(painter, area.adjusted(picture.right() - area.x() + _GAP, 0, 0, 0), 33)
+
+
+def _diagram_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
+    """Paint the diagram in a size that no text changes, so that it stays in place from page to page."""
+    side, width = page.sides[0], _DIAGRAM_SHARE * area.width()
+    growing = GrowingDiagram(width, area.height(), QFont().family(), SLIDE_FONT_PX)
+    if sheet := growing.sheet_at(side.moment, side.violations):
+        with _enlarged(painter, area.topLeft(), 1):
+            paint_sheet(painter, sheet, side.moment, texts.theme)
+    texts.paint(painter, area.adjusted(width + _GAP, 0, 0, 0), 26)
 
 
 def _paint_ring(

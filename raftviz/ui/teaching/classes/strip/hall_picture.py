@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QWidget
 from shiboken6 import delete
 
 from raftviz.core.explain.captions.point import StagePoint, shown_point
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_text import CAPTION_SCALE, SlideText, slide_text, step_number
 from raftviz.teaching.classes.stop_pages import longest_log
@@ -179,7 +180,7 @@ class HallPicture(QFrame):
             picture.loadFromData(timeline_picture(result, self._theme).data)
             smooth = Qt.TransformationMode.SmoothTransformation
             return picture.scaledToWidth(size.width() - 2 * _MARGIN, smooth)
-        if slide.picture != "figure":
+        if slide.picture != "figure" or diagram_of(slide.session.moment):
             return None
         state = still_frame(slide.session.moment, slide.session.violations).state
         table = figure_table(state, slide.labels)

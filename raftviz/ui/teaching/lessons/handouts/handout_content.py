@@ -15,6 +15,7 @@ from math import inf
 
 import attrs
 
+from raftviz.core.session.staged_diagram import diagram_of, with_diagram
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
@@ -37,6 +38,7 @@ from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.answers import answer_words, correct_words
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
+from raftviz.teaching.lessons.running.step_diagrams import request_at
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
@@ -239,6 +241,11 @@ class _Composer:
                 sheet += empty_lines(CODE_LINES) if isinstance(block, WritingTask) else ""
                 self.solutions.add(solution_html(block))
             yield
+        for moment in _finished_diagrams(step, solved):
+            if public and not (step.predictions or step.tasks or self._omits):
+                sheet += self._new_picture([moment])
+            else:
+                self.solutions.add(f"<p>{picture_html(moment)}</p>")
         self._add_to_sheets(sheet)
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier
@@ -297,6 +304,11 @@ class _Composer:
             moments = (start_moments if is_secret else key_moments)(run.stretches)
             self._add_to_sheets(sheet + self._run_picture(run, moments))
             yield
+        diagrams = [cue.diagram for cue in run.diagrams if cue.diagram]
+        if diagrams:  # The whole diagram can show an answer.
+            stops = [stop.moment for stop in diagrams[-1].stops]
+            end = next(stop for stop in reversed(stops) if stop.branch is run.stretches[0].branch)
+            self.solutions.add(f"<p>{picture_html(with_diagram(end, diagrams[-1]))}</p>")
 
     def _run_picture(
         self, run: SharedRun, moments: Sequence[Moment], viewpoint: Viewpoint | None = None
@@ -305,7 +317,13 @@ class _Composer:
             return ""
         secrecy = run.secrecy.with_viewpoint(viewpoint)
         return self._new_picture(
-            [attrs.evolve(moment, secrecy=secrecy, staging=run.staging) for moment in moments]
+            [
+                with_diagram(
+                    attrs.evolve(moment, secrecy=secrecy, staging=run.staging),
+                    run.diagram_at(moment.count, 0),
+                )
+                for moment in moments
+            ]
         )
 
     def _new_picture(self, moments: Sequence[Moment]) -> str:
@@ -347,6 +365,18 @@ class _Composer:
             self.sheets.end_page("<p><i>Write your answer before you turn the page.</i></p>")
             self._open.clear()
         self.sheets.add(html)
+
+
+def _finished_diagrams(step: LessonStep, solved: dict[int, StepPart]) -> list[Moment]:
+    """Return the last moment of each diagram of a step, unless a question already has this picture."""
+    parts = (solved[block.line] for block in step.blocks if block.line in solved)
+    last = {
+        request_at(position.state.current, position.state.current.block_index): position
+        for part in parts
+        for position in (part.start, part.end)
+        if diagram_of(position.moment)
+    }
+    return [position.moment for position in last.values() if not position.state.is_asking]
 
 
 def _is_slide(lesson: Lesson) -> bool:

@@ -4,7 +4,7 @@ from base64 import b64encode
 from html import escape
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtGui import QImage, QPainter
+from PySide6.QtGui import QFont, QImage, QPainter
 
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.events.subject import argument_subject
@@ -14,6 +14,8 @@ from raftviz.teaching.classes.slide_pictures import ExportedPicture
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram, paint_sheet
+from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.rooms import lesson_room
@@ -28,6 +30,7 @@ PAGE_WIDTH = 680
 
 _WIDTH, _HEIGHT = 900, 380
 """The size of the stage before it is scaled to the page."""
+_DIAGRAM_HEIGHT, _DIAGRAM_PX = 460, 14
 _MOST_BESIDE = 8
 """The number of entries that fit beside the ring."""
 _PIXEL_RATIO = 2.5
@@ -39,13 +42,24 @@ def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
 
     For a widget, pass its device pixel ratio, because Qt scales the images in a text badly.
     """
+    ratio = screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO
+    if sheet := GrowingDiagram(_WIDTH, _DIAGRAM_HEIGHT, QFont().family(), _DIAGRAM_PX).sheet_at(
+        moment
+    ):
+        image = _blank_image(sheet.height, ratio)
+        with QPainter(image) as painter:
+            paint_sheet(painter, sheet, moment, LIGHT)
+        return _image_html(image, sheet_description(sheet, moment))
     areas = _areas(max(host.server.log.last_index for host in as_seen(moment).state.hosts.values()))
     subject = argument_subject(moment_headline(moment, ()).argument, moment)
     frame = still_frame(moment, (), subject)
-    image = _image(frame, areas, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO)
+    return _image_html(_image(frame, areas, ratio), _description(frame, areas))
+
+
+def _image_html(image: QImage, description: str) -> str:
     source = f"data:image/png;base64,{b64encode(png_bytes(image)).decode()}"
     size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
-    return f'<img src="{source}" {size} alt="{escape(_description(frame, areas))}">'
+    return f'<img src="{source}" {size} alt="{escape(description)}">'
 
 
 def slide_picture_html(picture: ExportedPicture, title: str) -> str:
@@ -63,13 +77,16 @@ def _description(frame: StageFrame, areas: StageLayout) -> str:
 
 def _image(frame: StageFrame, areas: StageLayout, ratio: float) -> QImage:
     """Paint the stage. Omit the logs if all are empty."""
-    logs = areas.logs
-    size = QSize(_WIDTH, round(logs.y + logs.h))
-    image = QImage(size * ratio, QImage.Format.Format_RGB32)
-    image.setDevicePixelRatio(ratio)
-    image.fill(LIGHT.surface)
+    image = _blank_image(areas.logs.y + areas.logs.h, ratio)
     with QPainter(image) as painter:
         paint_stage(painter, frame, areas, LIGHT, measures=lesson_room)
+    return image
+
+
+def _blank_image(height: float, ratio: float) -> QImage:
+    image = QImage(QSize(_WIDTH, round(height)) * ratio, QImage.Format.Format_RGB32)
+    image.setDevicePixelRatio(ratio)
+    image.fill(LIGHT.surface)
     return image
 
 

@@ -16,6 +16,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Flight
 from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.authoring.reworded_quotes import is_former_commit_label
 from raftviz.teaching.lessons.model.highlights import named_servers
@@ -24,6 +25,9 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
+from raftviz.ui.stage.diagram.glyphs import shown_items
+from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.placement import PlacedArrow
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
@@ -58,6 +62,8 @@ def pointed_places(pointer: TextPointer, stage: Stage) -> list[PointedPlace]:
     if pointer.server and not server:
         return found
     search = _StageSearch(pointer, server, stage, moment)
+    if stage.diagram and stage.shows_diagram and (sheet := stage.diagram.sheet):
+        return [*found, *_in_window(map(PointedPlace, search.in_diagram(sheet)), stage.diagram)]
     found += _in_window(map(PointedPlace, search.in_cards()), stage.logs.viewport())
     return [*found, *_in_window(search.on_ring(picture), stage.canvas)]
 
@@ -97,6 +103,20 @@ class _StageSearch:
         self._pointer, self._server, self._moment = pointer, server, moment
         self._logs, self._theme = stage.logs, stage.theme
         self._typeface = QtTypeface(stage.logs.font().family())
+
+    def in_diagram(self, sheet: DiagramSheet) -> Iterator[Box]:
+        """Yield the name of a server's lane, or the tokens of messages."""
+        panel, font, kind = sheet.panels[0], sheet.sizes.font, self._pointer.kind
+        if kind in ("card", "server") and self._server in panel.places.ys:
+            yield Box(
+                0.3 * font,
+                panel.places.ys[self._server] - font,
+                panel.places.area.x - font,
+                2 * font,
+            )
+        for item in shown_items(panel, self._moment) if kind == "message" else ():
+            if isinstance(item, PlacedArrow) and self._is_named_flight(item.arrow.flight):
+                yield item.label or Box.around(*item.path[0], font / 2, font / 2)
 
     def in_cards(self) -> Iterator[Box]:
         """Yield the places in the cards, and in the lines above and below them."""
@@ -217,8 +237,12 @@ class _StageSearch:
         return ()
 
     def _is_named_message(self, flight_id: int) -> bool:
-        moment, flight = self._moment, self._moment.state.flights.get(flight_id)
-        if flight is None or not is_of_kind(flight.message, self._pointer.words):
+        flight = self._moment.state.flights.get(flight_id)
+        return flight is not None and self._is_named_flight(flight)
+
+    def _is_named_flight(self, flight: Flight) -> bool:
+        moment = self._moment
+        if not is_of_kind(flight.message, self._pointer.words):
             return False
         return all(
             end in named_servers([name], moment) or _is_title(name, moment.naming.name(end))
