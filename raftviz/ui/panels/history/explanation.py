@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 from html import escape
+from itertools import takewhile
 
 from PySide6.QtCore import Qt, Signal
 
@@ -25,15 +26,19 @@ from raftviz.ui.base.widgets.glossary_label import SCHEME, with_words, word_of, 
 from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.base.widgets.labels import LinkLabel
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.panels.history.cause_diagram import CauseDiagram
 from raftviz.ui.panels.history.deciding_rule import rule_html
 from raftviz.ui.panels.history.rows import Kind, Row
+from raftviz.ui.stage.diagram.causes import event_scopes, violation_scopes
+from raftviz.ui.stage.diagram.model import DiagramScope
 
 _MORE_STEPS = 50
 """The number of rows that a click on “and … more” adds. A partition can have more than 10,000 effects."""
 
 ANSWER_FIRST = "Answer the question first. The explanation could reveal the answer."
+WHOLE_DIAGRAM = "Whole diagram"
 _EFFECTS = "Effects"
-_BACK, _GO, _LIKELY, _RULE = "#back", "#go", "#likely", "#rule"
+_BACK, _GO, _LIKELY, _RULE, _ENLARGE = "#back", "#go", "#likely", "#rule", "#enlarge"
 
 
 class Explanation(IndexedView[CausalityIndex]):
@@ -63,6 +68,8 @@ class Explanation(IndexedView[CausalityIndex]):
         """For each heading, the number of further rows that the user has asked for."""
         self._win: int | None = None
         self._without_causes = ""
+        self.diagram = CauseDiagram()
+        """The list places it above this widget, because it needs the whole width."""
         self.label = LinkLabel(wordWrap=True)
         self.label.setMinimumWidth(1)
         self.label.setAlignment(Qt.AlignmentFlag.AlignTop)
@@ -109,6 +116,8 @@ class Explanation(IndexedView[CausalityIndex]):
             self.go_there()
         elif link == _LIKELY:
             self.likelihood_wanted.emit(self._win)
+        elif link == _ENLARGE and self.page is not None:
+            self.diagram.enlarge(str(self.page.title))
         elif link == _RULE:
             self.shows_rule = True
             self._renew()
@@ -144,6 +153,7 @@ class Explanation(IndexedView[CausalityIndex]):
     def _show_progress(self, text: str) -> None:
         if self.page is not None or text != self.label.accessibleName():
             self._shown = ()
+            self.diagram.offer([])
             self._show(None, escape(text), text)
 
     def _show_moment(self, moment: Moment, causality: CausalityIndex) -> None:
@@ -168,8 +178,25 @@ class Explanation(IndexedView[CausalityIndex]):
             self._added.clear()
         self._win = _explained_win(moment, page.subject)
         self._without_causes = _text_without_causes(moment, page.subject)
+        self.diagram.set_theme(self.theme)
+        self.diagram.offer(self._diagram_scopes(page, moment, causality))
         texts = page.title, page.about, *(told.sentence for told in page.reasons)
         self._show(page, self._html(page, moment), " ".join(str(text) for text in texts if text))
+
+    def _diagram_scopes(
+        self, page: ExplanationPage, moment: Moment, causality: CausalityIndex
+    ) -> list[DiagramScope]:
+        """Return what the diagram above a page can show. The steps of a rule take its place."""
+        assert self._session is not None
+        if self.shows_rule or page.event >= len(moment.branch):
+            return []
+        checker, end = self._session.checker, moment_after(moment, page.event + 1)
+        latest = reversed(checker.violations_at(moment.branch, end.count))
+        own = [*takewhile(lambda violation: violation.event == page.event, latest)]
+        if isinstance(page.subject, PickedEvent):
+            return event_scopes(causality, end, own)
+        violation = checker.violations[page.subject.place]
+        return violation_scopes(causality, end, violation) if violation in own else []
 
     def _explain_selection(
         self, moment: Moment, causality: CausalityIndex, picked: Subject
@@ -200,6 +227,7 @@ class Explanation(IndexedView[CausalityIndex]):
             (_BACK, "Back", self.walk.place > 1),
             (_GO, "Go to this event", page.event != moment.count - 1),
             (_RULE, "Rule and steps", bool(rule) and not self.shows_rule),
+            (_ENLARGE, WHOLE_DIAGRAM, bool(self.diagram.choices)),
             (_LIKELY, "How likely was this?", self._win is not None),
         )
         event, caption = self.caption

@@ -37,6 +37,7 @@ _INSIDE = frozenset(
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _DELETE = (Qt.Key.Key_Delete, Qt.Key.Key_Backspace)
 
+_DIAGRAM_LEFT = _BAR + 3
 _SMALL = 0.9
 _CACHED_ROWS = 4_096
 
@@ -98,6 +99,8 @@ class _RowDelegate(QStyledItemDelegate):
         bar = theme.term(row.term).line if row.term else theme.faint
         painter.fillRect(QRect(0, whole.top(), _BAR, whole.height()), QColor(bar))
         box = whole.adjusted(_BAR + 3, 0, -1, 0)
+        if row.kind is Kind.REASON:
+            box.setTop(box.top() + view.fit_diagram())
         if row.kind in _INSIDE:
             painter.fillRect(box, QColor(theme.raised))
         painter.setPen(QColor(theme.accent) if has_focus else Qt.PenStyle.NoPen)
@@ -159,8 +162,11 @@ class HistoryList(QListWidget):
         self._digits = 0
         self._row_parts = lru_cache(_CACHED_ROWS)(_row_parts)
         self._explanation = explanation
-        explanation.setParent(self.viewport())
-        explanation.hide()
+        for widget in (explanation.diagram, explanation):
+            widget.setParent(self.viewport())
+            widget.hide()
+        explanation.diagram.height_changed.connect(self.scheduleDelayedItemsLayout)
+        explanation.changed.connect(self.scheduleDelayedItemsLayout)
         self.setAccessibleName("History")
         self.setAccessibleDescription(
             native_keys(
@@ -201,8 +207,13 @@ class HistoryList(QListWidget):
         parts = self._row_parts(row, top, style)
         if row.kind is Kind.REASON:
             height = self._explanation.label.heightForWidth(parts[0].width())
-            return _row_parts(row, top, style, height)
+            return _row_parts(row, top, style, self.fit_diagram() + height)
         return parts
+
+    def fit_diagram(self) -> int:
+        """Return the height of the diagram. It decides whether the list scrolls, so it must not depend on this."""
+        room = self.maximumViewportSize().width() - self.verticalScrollBar().sizeHint().width()
+        return self._explanation.diagram.fit(room - _DIAGRAM_LEFT - 1)
 
     def show_rows(self, rows: list[Row], count: int, told: int, open_row: int) -> None:
         """Show these rows after ``count`` events, and mark the last line among the first ``told`` events."""
@@ -228,6 +239,7 @@ class HistoryList(QListWidget):
         if rows != old:
             self._name_items(old)
         self._explanation.setVisible(reason >= 0)
+        self.fit_diagram()
         self.viewport().update()
         if is_opened:
             self._scroll_to_explanation()
@@ -264,7 +276,9 @@ class HistoryList(QListWidget):
         at = self._reason_row
         if 0 <= at < self.count():
             corner = self.visualItemRect(self.item(at)).topLeft()
-            self._explanation.setGeometry(self.parts(at)[0].translated(corner))
+            room, diagram = self.parts(at)[0].translated(corner), self._explanation.diagram
+            diagram.move(_DIAGRAM_LEFT, room.top() - _PADDING)
+            self._explanation.setGeometry(room.adjusted(0, diagram.height(), 0, 0))
 
     @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:

@@ -234,7 +234,7 @@ class HistoryView(View):
         self.list.show_rows(rows, session.count, count, open_row)
 
     def _show_explanation(self) -> None:
-        if self.explanation.label.hasFocus():
+        if self.explanation.label.hasFocus() or self.explanation.diagram.hasFocus():
             self.list.setFocus()
         self._share_column()
         self._show_rows()

@@ -41,6 +41,11 @@ class DiagramSizes:
     typeface: Typeface
     font: int = FONT_PX
 
+    @property
+    def smaller(self) -> "DiagramSizes":
+        """The sizes for a place that lacks room, such as the side column or the drawer."""
+        return attrs.evolve(self, font=round(0.85 * self.font))
+
     def words(self, text: str) -> Box:
         """Return the room for the words of a mark."""
         return Box.around(
