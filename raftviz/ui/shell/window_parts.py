@@ -96,6 +96,7 @@ class WindowParts(QtWidgets.QMainWindow):
         from raftviz.ui.stage.playback.play_bar import PlayBar
         from raftviz.ui.stage.playback.toolbar import Toolbar
         from raftviz.ui.stage.timeline.widget import TimelineView
+        from raftviz.ui.stage.timeline_panel import TimelinePanel
         from raftviz.ui.stage.widget import Stage
 
         self.context, register = context, context.register
@@ -103,6 +104,7 @@ class WindowParts(QtWidgets.QMainWindow):
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
         context.stage_parts.update(cluster=self.canvas, logs=self.logs)
         self.timeline = register(TimelineView())
+        self.timeline_panel = TimelinePanel(context.controller, self.timeline)
         self.toolbar, self.play_bar = Toolbar(context), register(PlayBar(context))
         self.menu_bar = register(MenuBar())
         top = QtWidgets.QWidget()
@@ -133,7 +135,7 @@ class WindowParts(QtWidgets.QMainWindow):
             if row.create is not None:
                 create = partial(row.create_view, context)
                 self.panels[row.id] = LazyPanel(panel_title(row.id), create)
-        context.panel_widgets.update(self.panels, timeline=self.timeline)
+        context.panel_widgets.update(self.panels, timeline=self.timeline_panel)
         self.places = Places(
             context.arrangement, context.panel_widgets, self.stage, self.play_bar, self
         )
@@ -155,7 +157,7 @@ class WindowParts(QtWidgets.QMainWindow):
         self.apply_style(theme)
         context = self.context
         controllers = context.get(BranchController), context.get(CompareController)
-        for view in (self.stage, self.timeline, context.get(HomeController), *controllers):
+        for view in (self.stage, self.timeline_panel, context.get(HomeController), *controllers):
             view.set_theme(theme)
         for panel in self.panels.values():
             panel.set_theme(theme)

@@ -113,10 +113,10 @@ def test_the_sentence_tells_the_message(person: Person) -> None:
 
 
 def test_the_timeline_is_covered_until_the_decision(person: Person) -> None:
-    assert person.window.timeline.isHidden()
+    assert person.window.timeline_panel.isHidden()
     person.session.spoilers.viewpoint = None
     person.window.controller.refresh()
-    assert not person.window.timeline.isHidden()
+    assert not person.window.timeline_panel.isHidden()
 
 
 def test_a_page_shows_the_viewpoint_only_before_the_answer(tmp_path) -> None:
