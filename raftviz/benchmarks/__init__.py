@@ -15,6 +15,7 @@ DEFAULT_BENCHMARKS = (
     "linearizability",
     "futures",
     "stories",
+    "diagrams",
     "logs",
 )
 """The benchmarks that run without the option ``--only``. Together, they take a few minutes."""
