@@ -13,9 +13,10 @@ from raftviz.core.sim.actions.moves import Whiteboard, whiteboard_obstacle
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDecision
 from raftviz.core.sim.world import World
+from raftviz.raft.sentences import Text
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.caution import Caution
-from raftviz.tools.consequences.delay import GoalDelay, find_delay
+from raftviz.tools.consequences.delay import AwaitedEvent, GoalDelay, find_delay, goal_event
 from raftviz.tools.consequences.double_sale import with_double_sale
 from raftviz.tools.consequences.future import Future, Scene, harms_of, play_scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
@@ -36,14 +37,21 @@ NO_DELAY_FOUND = "Nothing breaks, and raftviz measured no delay in this run."
 class Continuation:
     """The scenes after a decision, and a line about the result. The first scene is the decision itself.
 
-    Only the scenes after a wrong answer are played, so only these have ``texts``.
+    Only the scenes after a wrong answer are played, so only these have ``phrases``.
     """
 
     scenes: tuple[Scene, ...]
-    texts: tuple[str, ...]
+    phrases: tuple[Text, ...]
     ending: str
     past: OtherPast | None = None
     """How the cluster has come to the decision, if not as in the user's run."""
+    delay: AwaitedEvent | None = None
+    """If the wrong answer delays a goal, where this continuation reaches the goal."""
+
+    @property
+    def texts(self) -> tuple[str, ...]:
+        """The ``phrases`` as plain words."""
+        return tuple(map(str, self.phrases))
 
     def origin(self, start: Cursor) -> Cursor:
         """Return where the continuation leaves the run that has the decision at ``start``."""
@@ -198,7 +206,20 @@ class _Teller:
     def of_delay(self, delay: GoalDelay, *, is_unsafe: bool) -> Consequence:
         yours, rafts = result_text.of_delay(delay, self._start.world)
         endings = f"{yours} {NO_HARM_FOUND}" if is_unsafe else yours, rafts
-        return self._consequence("delay", delay.yours, delay.rafts, endings)
+        found = self._consequence("delay", delay.yours, delay.rafts, endings)
+        late, soon = result_text.delay_labels(delay, self._start.world)
+        decided = len(self._start.world.branch) + 1
+
+        def awaiting(told: Continuation, world: World, time_us: int, words: str) -> Continuation:
+            event = goal_event(delay.goal, world, decided, time_us)
+            return attrs.evolve(told, delay=AwaitedEvent(event, words))
+
+        world = delay.yours.world
+        return Consequence(
+            found.kind,
+            found.yours if delay.is_missed else awaiting(found.yours, world, world.time_us, late),
+            awaiting(found.rafts, delay.rafts.world, delay.reached_us, soon),
+        )
 
     def _consequence(
         self, kind: Kind, yours: Future, rafts: Future, endings: tuple[str, str]

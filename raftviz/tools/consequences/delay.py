@@ -1,5 +1,6 @@
 """Measure how much later something useful happens after a wrong answer than after Raft's answer."""
 
+from bisect import bisect_left
 from collections.abc import Callable, Generator, Iterator
 from functools import partial
 
@@ -58,6 +59,26 @@ class GoalDelay:
     """Whether even this time is not enough."""
     messages: int = 0
     """If both reach the goal within a move, how many more messages the wrong one needs."""
+
+
+@attrs.frozen
+class AwaitedEvent:
+    """The number of the event that reaches a goal, and ``words`` for the wait, such as “45 ms”."""
+
+    event: int
+    words: str
+
+
+def goal_event(goal: ClusterGoal, world: World, decided: int, reached_us: int) -> int:
+    """Return the event from ``decided`` on that reaches a goal, which holds at the time ``reached_us``."""
+    branch = world.branch
+
+    def is_reached(number: int) -> bool:
+        after = Moment(world.history, branch, number + 1, branch[number].time_us)
+        return goal.is_reached(World.aside(after))
+
+    numbers = range(decided, branch.count_at(reached_us) - 1)
+    return decided + bisect_left(numbers, 1, key=is_reached)
 
 
 def find_delay(

@@ -143,6 +143,15 @@ def of_delay(delay: GoalDelay, start: World) -> tuple[str, str]:
     return yours, f"{capitalized(delay.goal.who)} {delay.goal.reached} {when}."
 
 
+def delay_labels(delay: GoalDelay, start: World) -> tuple[str, str]:
+    """Return the lengths that the lines of ``of_delay`` name, as labels for a diagram."""
+    soon_us = delay.reached_us - start.time_us
+    rafts = _duration(soon_us) if soon_us and not start.network.is_whiteboard else "no delay"
+    if delay.waited_us:
+        return _duration(delay.waited_us), rafts
+    return counted(delay.messages, "more message") if delay.messages else "disk write", rafts
+
+
 def _of_missed_goal(delay: GoalDelay) -> str:
     goal, world = delay.goal, delay.yours.world
     waiting = still_waiting(world.moment, delay.rafts.world.moment)

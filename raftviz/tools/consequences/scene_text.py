@@ -6,6 +6,7 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name
+from raftviz.raft.sentences import Phrase
 
 OPENINGS: dict[type, str] = {
     acts.Whiteboard: "from here on, only the named messages arrive",
@@ -21,7 +22,7 @@ def scene_text(
     after: Moment,
     *,
     is_decisive: bool,
-) -> str:
+) -> Phrase:
     """Return the action of a scene and its effects. If it ``is_decisive``, say what followers commit."""
     opening = OPENINGS.get(type(act), "")
     events = (record.event for record in after.branch.records(before.count, after.count))
@@ -41,6 +42,6 @@ def scene_text(
             if answers:
                 times = f"{answers} more times" if answers > 1 else "again"
                 opening += f", and you decide the same way {times}"
-    return str(
-        move_text(before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id)
+    return move_text(
+        before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id
     )
