@@ -299,7 +299,8 @@ class StepView {
   }
 
   /** Lead through what another answer to the part `at` causes: a decision's `consequence`, or a `belief`. */
-  review(at, { playback, endings, hasPremise, text: belief }) {
+  review(at, caused) {
+    const { playback, hasPremise, text: belief } = caused;
     const part = this.parts[at];
     const goOn = this.reached === resultOf(at) + 1 && (() => this.open(at + 1));
     const lead = (text, run) => {
@@ -310,7 +311,7 @@ class StepView {
       else this.offer(this.links.nextText, this.isFinished && this.links.next);
     };
     const compare = () => {
-      this.stage.showEndings(endings);
+      this.stage.showEndings(caused);
       lead(belief ? "Continue" : "Continue with Raft's answer", goOn && !belief ? goOn : this.resume);
     };
     this.watched.add(at);

@@ -74,13 +74,21 @@ class PictureStage {
     onPicture(at, plays);
   }
 
-  /** Show two endings side by side. */
-  showEndings(endings) {
+  /** Show the endings of a story as cards, or as diagrams. If these need two sheets, `sheet` selects one. */
+  showEndings(story, showsCards = story.prefersCards, sheet = 0) {
     this.stop();
+    const { endings, diagrams, switches } = story;
+    const control = (name, text, ...view) => Object.assign(button("button", () => this.showEndings(story, ...view), text), { name });
+    const controls = element(
+      "div.row",
+      !showsCards && diagrams.length > 1 && control("other-run", switches.otherRun, false, 1 - sheet),
+      control("cards-or-diagram", showsCards ? switches.diagram : switches.cards, !showsCards, sheet),
+    );
+    if (!showsCards) return this.replace(element("div.view.ending-diagram", pictureCanvas(diagrams[sheet])), controls);
     const sides = endings.map((ending) => {
       const caption = element(ending.isHarm ? "p.broken" : "p", ending.caption);
       return element("div", element("h2", ending.title), pictureCanvas(ending), caption);
     });
-    this.replace(element("div.endings", ...sides));
+    this.replace(element("div.endings", ...sides), controls);
   }
 }

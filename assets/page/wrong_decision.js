@@ -1,5 +1,5 @@
 // Leads through a wrong decision: its story, its verdict, and then both endings. The window has the same order.
-// The story of a wrong idea has an outcome instead of a verdict and endings.
+// The story of a wrong idea has no verdict, so its endings follow the last move by themselves.
 // raftviz/ui/teaching/share/story_pictures.py prepares the pictures and the words.
 
 /** Return a verdict about a wrong decision. Only an unsafe one is red. */
@@ -19,21 +19,21 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
       element("p.given", words.given),
       hasPremise && element("p", opening),
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
-      isOver && element("p.outcome", endings ? endings[0].caption : story.outcome),
-      isOver && endings && mistakeLine(words.verdict, story),
+      isOver && element("p.outcome", endings[0].caption),
+      isOver && words.verdict && mistakeLine(words.verdict, story),
       ...after,
     );
   };
   const compare = () => {
-    stage.showEndings(endings);
-    lead(column(moves.length, element("div.explanation", ...explanation)), words.goOn, goOn);
+    stage.showEndings(story);
+    lead(column(moves.length, words.verdict && element("div.explanation", ...explanation)), words.goOn, goOn);
   };
+  const sequel = words.verdict ? undefined : compare;
   const onPicture = (index) => {
-    if (index < moves.length) lead(column(index), words.skip, () => stage.showPlayback(pictures, moves.length));
-    else if (endings) lead(column(index), words.compare, compare);
-    else lead(column(index), words.goOn, goOn);
+    if (index < moves.length) lead(column(index), words.skip, sequel ?? (() => stage.showPlayback(pictures, moves.length)));
+    else lead(column(index), words.compare ?? words.skip, compare);
   };
-  const pictures = { pictures: playback, title: "With your answer, picture", onPicture };
+  const pictures = { pictures: playback, title: "With your answer, picture", onPicture, sequel };
   stage.showPlayback(pictures, 0, !stillness.matches);
   stage.node.scrollIntoView({ block: "nearest" });
 }

@@ -116,8 +116,10 @@ def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     page.click(".lead")
     assert page.texts(".own-story li")
     assert page.texts(".judged")
-    assert not page.texts(".endings, .explanation")
+    assert not page.texts(".endings, .ending-diagram, .explanation")
     page.press(Keys.ENTER)
+    assert page.texts(".ending-diagram canvas")
+    page.click("[name=cards-or-diagram]")
     assert len(page.texts(".endings canvas, .reason")) == 3
 
 

@@ -1,4 +1,4 @@
-"""Covers the stage with two endings side by side: that of a wrong answer, and that of Raft's answer."""
+"""Covers the stage with the endings of a wrong answer and of Raft's answer, as diagrams or as cards."""
 
 from collections.abc import Sequence
 from math import ceil, sqrt
@@ -12,14 +12,19 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.stories.diagram_switch import DiagramSwitch
 from raftviz.ui.stories.ending_tables import hall_tables
-from raftviz.ui.stories.story import RunEnding
+from raftviz.ui.stories.story import SideStory
 
-_TITLE_SIZE, _LINE_SIZE, _EXPLANATION_SIZE = 0.024, 0.0195, 0.017
+_TITLE_SIZE, _LINE_SIZE, _EXPLANATION_SIZE = 0.024, 0.0195, 0.0133
 """The sizes of the texts on a slide, as parts of the stage's width."""
+
+_SLIDE_WIDTH = 1330
+"""On a slide with a wider stage, the text of the diagrams grows."""
 
 _LONG_LINE = 140
 """On a slide, a line with more characters becomes smaller, so that it leaves the pictures their room."""
@@ -43,42 +48,43 @@ class EndingPicture(QWidget):
 
 
 class EndingsView(Overlay):
-    """Shows the title, the picture and the line of two endings. A slide has fewer details, in larger type."""
+    """Shows the title, the picture and the line of each ending. A slide has fewer details, in larger type."""
 
-    def __init__(
-        self,
-        stage: Stage,
-        endings: tuple[RunEnding, RunEnding],
-        explanation: str,
-        *,
-        is_slide: bool,
-    ) -> None:
+    def __init__(self, stage: Stage, story: SideStory, *, is_slide: bool) -> None:
         super().__init__(stage)
-        self._stage, self._is_slide = stage, is_slide
-        self.yours, self.rafts = endings
-        self.setAccessibleName("Both endings")
+        self._stage, self._theme, self._is_slide = stage, stage.theme, is_slide
+        endings, explanation = story.endings, story.explanation
+        assert endings is not None
+        self.yours, self.rafts = endings[0], endings[-1]
+        self.setAccessibleName("Both endings" if endings[1:] else "The ending")
         told = " ".join(f"{side.title}: {side.text}" for side in endings)
         self.setAccessibleDescription(f"{told} {explanation}".strip())
         tables = [side.table for side in endings]
-        if is_slide:
+        if is_slide and endings[1:]:
             tables = hall_tables(*tables)
-        self.pictures = [EndingPicture(stage, tables, side, is_slide=is_slide) for side in (0, 1)]
+        self.pictures = [
+            EndingPicture(stage, tables, side, is_slide=is_slide) for side in range(len(endings))
+        ]
         symbols = "✗✗" if self.rafts.tone == "broken" else "✗✓"
         self._titles = titles = [
             text_label(f"{symbol}  {side.title}", scale=1.12, bold=True)
-            for symbol, side in zip(symbols, endings, strict=True)
+            for symbol, side in zip(symbols, endings, strict=False)
         ]
         self._lines = lines = [text_label(side.text, tone=side.tone, scale=1.3) for side in endings]
         self._explanation = text_label(explanation, scale=1.3)
         for label in (*titles, *lines, self._explanation):
             label.setAlignment(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop)
         top, middle, bottom = (
-            row_layout(None, (left, 1), (right, 1), margins=0, spacing=25)
-            for left, right in (titles, self.pictures, lines)
+            row_layout(None, *((part, 1) for part in parts), margins=0, spacing=25)
+            for parts in (titles, self.pictures, lines)
         )
-        column_layout(
-            self, top, (middle, 1), bottom, self._explanation, margins=(10, 8, 10, 12), spacing=10
-        )
+        cards = QWidget()
+        column_layout(cards, top, (middle, 1), bottom, margins=(0, 2, 0, 0), spacing=10)
+        self.view = DiagramSwitch(cards)
+        self.view.diagram.set_theme(stage.theme)
+        scopes = [side.titled_scope for side in endings]
+        self.view.show_scopes(scopes, prefers_cards=story.prefers_cards)
+        column_layout(self, (self.view, 1), self._explanation, margins=(10, 6, 10, 4), spacing=2)
         self._explanation.setVisible(bool(explanation))
 
     def spoken_texts(self) -> list[str] | None:
@@ -98,11 +104,16 @@ class EndingsView(Overlay):
         ):
             for label in labels:
                 label.setStyleSheet(f"font-size: {ceil(size * self.width())}px")
+        self.view.set_font_px(round(SLIDE_FONT_PX * max(1, self.width() / _SLIDE_WIDTH)))
 
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
-        theme = self._stage.theme
-        bottom = self._explanation.y() if self._explanation.text() else self.height()
+        theme, cards = self._stage.theme, self.view.cards
+        if theme is not self._theme:
+            self._theme = theme
+            self.view.diagram.set_theme(theme)
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
-            painter.fillRect(self.width() // 2, 0, 1, bottom, QColor(theme.edge))
+            if cards.isVisible() and self.pictures[1:]:
+                edge = QColor(theme.edge)
+                painter.fillRect(self.width() // 2, self.view.y(), 1, cards.height(), edge)

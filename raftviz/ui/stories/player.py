@@ -32,6 +32,8 @@ class StoryPlayer(QObject):
 
     changed = Signal()
     """Emitted when a story is found, appears or leaves, or when its stop or its playback has changed."""
+    move_pointed = Signal(int)
+    """Emitted with the number of the move at whose column or sentence the user points, or with 0."""
 
     def __init__(
         self, context: AppContext, parent: QObject, way_back: str = "Return to your cluster"
@@ -237,11 +239,10 @@ class StoryPlayer(QObject):
             self._remove_endings()
         if stops and endings and not self.endings:
             is_slide = controller.session.spoilers.is_slide
-            self.endings = EndingsView(
-                self._stage, endings, stops.story.explanation, is_slide=is_slide
-            )
+            self.endings = EndingsView(self._stage, stops.story, is_slide=is_slide)
+            self.endings.view.diagram.section_pointed.connect(self.point_at_move)
             self.endings.cover()
-        if stops and (caption := stops.sentence or _NO_WORDS) != controller.caption:
+        if stops and (caption := stops.caption or _NO_WORDS) != controller.given_caption:
             controller.show_caption(caption)
         if stops:
             self.told_moves = max(self.told_moves, stops.shown_moves)
@@ -251,8 +252,16 @@ class StoryPlayer(QObject):
             self._announced = state
             self.changed.emit()
 
+    def point_at_move(self, number: int) -> None:
+        """While a diagram is shown, mark the column and the sentence of a move, or none for 0."""
+        if self.endings is not None:
+            diagram = self.endings.view.diagram
+            diagram.mark_section(number)
+            self.move_pointed.emit(number if diagram.isVisible() else 0)
+
     def _remove_endings(self) -> None:
         if self.endings is not None:
             self.endings.hide()
             self.endings.deleteLater()
             self.endings = None
+            self.move_pointed.emit(0)

@@ -24,6 +24,7 @@ from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.core.sim.staging import WATCHED_STORY
+from raftviz.raft.sentences import Text
 from raftviz.system.wide_text import estimated_words
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.consequences.future import HARMS
@@ -61,15 +62,15 @@ def side_checker(home: Session, origin: Cursor, name: str) -> Checker:
 class ContinuationSession(Session):
     """Plays the history of a checker. Users can move in it, but not change it.
 
-    ``stops`` are the positions before the first scene and after each scene. Each scene has one of the ``texts``.
+    ``stops`` are the positions before the first scene and after each scene. Each scene has one of the ``phrases``.
     """
 
     def __init__(
-        self, checker: Checker, stops: Sequence[Cursor], texts: Sequence[str], secrecy: Secrecy
+        self, checker: Checker, stops: Sequence[Cursor], phrases: Sequence[Text], secrecy: Secrecy
     ) -> None:
         super().__init__(checker.history, checker)
         start, *self._ends = stops
-        self._start, self.texts = start, texts
+        self._start, self.phrases = start, phrases
         self.harms: tuple[Property, ...] = HARMS
         """The properties whose violations the stage shows. Lesser ones on the way would cover the story."""
         self.turning_stop = 0
@@ -101,7 +102,7 @@ class ContinuationSession(Session):
         checker = side_checker(home, continuation.origin(start), name)
         stops, known = continuation.open(checker, start, name), home.spoilers.secrecy
         secrecy = of_story(known, details)
-        session = cls(checker, stops, continuation.texts, secrecy)
+        session = cls(checker, stops, continuation.phrases, secrecy)
         staging = attrs.evolve(
             WATCHED_STORY,
             own_server=me,
@@ -115,7 +116,7 @@ class ContinuationSession(Session):
     def _frames_of(self, number: int) -> Iterator[_Frame]:
         """Yield the frames of a scene. No wait between two events takes longer than a message."""
         (begin_s, count, time_us), end = self._frames[-1], self._ends[number]
-        words = estimated_words(self.texts[number]) if self.texts else 0
+        words = estimated_words(str(self.phrases[number])) if self.phrases else 0
         moving_s = min(max(_SHORTEST_S, (end.count - count) * _EVENT_S), _LONGEST_S)
         # A lesson shows each text after its events, and no scene follows in which to read the last one.
         unread_s = moving_s if number == len(self._ends) - 1 else 0
@@ -129,6 +130,11 @@ class ContinuationSession(Session):
             moved_s = moving_s * part / (passed[-1] or 1)
             yield _Frame(begin_s + moved_s, events, at_us)
         yield _Frame(begin_s + length_s, end.count, end.time_us)
+
+    @property
+    def texts(self) -> list[str]:
+        """The ``phrases`` as plain words."""
+        return [*map(str, self.phrases)]
 
     @property
     def stops(self) -> tuple[Cursor, ...]:

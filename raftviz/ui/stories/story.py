@@ -2,18 +2,35 @@
 
 import attrs
 
+from raftviz.raft.sentences import Phrase, Text, paragraph
+from raftviz.system.wide_text import SENTENCE_END
+from raftviz.ui.stage.diagram.model import DiagramScope
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stories.session import ContinuationSession
 
 
+def generated_caption(text: Text) -> Phrase:
+    """Return raftviz's own words as a paragraph. The caption would take a plain string for an author's text."""
+    if isinstance(text, Phrase):
+        return paragraph(text)
+    return paragraph(*map(str.strip, SENTENCE_END.split(text)))
+
+
 @attrs.frozen
 class RunEnding:
-    """The last picture of a run, and one line about it in this ``tone``."""
+    """The last cards of a run, one line about it in this ``tone``, and the ``scope`` of its diagram."""
 
     title: str
     table: LogsTable
     text: str
     tone: str
+    scope: DiagramScope
+
+    @property
+    def titled_scope(self) -> DiagramScope:
+        """The scope with the line, and with the title of the cards unless it has its own."""
+        title = self.scope.title or self.title
+        return attrs.evolve(self.scope, title=title, text=self.text, tone=self.tone)
 
 
 @attrs.frozen
@@ -23,8 +40,12 @@ class SideStory:
     run: ContinuationSession
     opening: str
     outcome: str = ""
-    endings: tuple[RunEnding, RunEnding] | None = None
-    """The ending of the wrong answer or rule, and Raft's ending."""
+    endings: tuple[RunEnding, ...] | None = None
+    """The ending of the wrong answer or rule, and Raft's ending. An idea that changes no rule has only one."""
+    prefers_cards: bool = False
+    """Whether the endings begin with their cards, because a diagram would miss the point."""
+    is_by_author: bool = False
+    """Whether the sentences come from the text of a lesson."""
     skips_moves: bool = False
     """Whether the story begins with its conclusion. *Play* still shows the moves."""
     has_premise: bool = False
@@ -43,7 +64,7 @@ class SideStory:
     @property
     def moves(self) -> int:
         """The number of moves."""
-        return len(self.run.texts)
+        return len(self.run.phrases)
 
 
 class StoryStops:
@@ -98,11 +119,17 @@ class StoryStops:
         return self.number == self.last > self.story.moves
 
     @property
+    def caption(self) -> Text:
+        """The sentence of the current stop, as the caption needs it."""
+        story = self.story
+        texts = story.opening, *self._run.phrases, story.verdict
+        text = story.outcome if self.is_at_conclusion else texts[self.number]
+        return text if story.is_by_author else generated_caption(text)
+
+    @property
     def sentence(self) -> str:
         """The sentence of the current stop."""
-        if self.is_at_conclusion:
-            return self.story.outcome
-        return (self.story.opening, *self._run.texts, self.story.verdict)[self.number]
+        return str(self.caption)
 
     @property
     def _is_within_move(self) -> bool:
@@ -117,7 +144,7 @@ class StoryStops:
             return f"play move {self.number + 1} of {self.story.moves}"
         if self.number == self.last:
             return ""
-        compares = self.story.endings and self.number + 1 == self.last
+        compares = len(self.story.endings or ()) > 1 and self.number + 1 == self.last
         return "show Raft's ending beside this one" if compares else "show the outcome"
 
     def go_to(self, number: int) -> None:

@@ -312,18 +312,20 @@ def state_point(moment: Moment) -> StagePoint:
 def _caption_point(
     caption: Text, moment: Moment, explained: Moment, violations: Sequence[Violation]
 ) -> StagePoint:
-    """Return the point of a given text. What an author's plain words name is unknown, so they get no outline."""
+    """Return the point of a given text. What plain words name is unknown, so they get no outline."""
     violations = harmful(violations)
     told = Headline(caption, "", violations[-1] if violations else None)
     subject = subject_of(explained)
     if violations:
         subject = harm_subject(moment, violations[-1])
-    if isinstance(caption, Phrase):
-        if not {*subject.actors} <= caption.servers | caption.clients:
+    phrase = told.phrase
+    has_names = any(part.mention for part in phrase.walk())
+    if has_names:
+        if not {*subject.actors} <= phrase.servers | phrase.clients:
             subject = NO_SUBJECT
-        entries = tuple(entry for entry in subject.entries if entry.index in caption.entries)
+        entries = tuple(entry for entry in subject.entries if entry.index in phrase.entries)
         subject = replace(subject, entries=entries)
-    is_named = isinstance(caption, Phrase) and not violations
+    is_named = has_names and not violations
     return StagePoint(told, subject if is_named else subject.unmarked())
 
 

@@ -14,14 +14,17 @@ from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.properties.checker import Checker
 from raftviz.core.reference.rulebook import RULES, Rule, fired
 from raftviz.core.session.moves import rests
+from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.types import VariantAction, Wake
-from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Moment, Record
+from raftviz.core.sim.actions.types import Decide, VariantAction, Wake
+from raftviz.core.sim.decisions.open_decisions import open_decisions
+from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.history import NETWORK, Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import ms_text
 from raftviz.core.sim.world import World, new_history
+from raftviz.raft.sentences import Text, paragraph
 from raftviz.raft.variants import variant_named
 from raftviz.tools.search.verdict.raft_difference import raft_difference
 
@@ -78,17 +81,17 @@ class RepeatedMove:
         return str(played_title(end.history, end.branch, self.before.changed.count, end.count))
 
     @property
-    def text(self) -> str:
+    def text(self) -> Text:
         """What happens in Raft's run."""
         if obstacle := self.obstacle:
             return f"The move “{self._title}” is now impossible: {obstacle}."
         action, before, after = self._action, self.before.raft, self.after.raft
         title = self._title if action and isinstance(action.act, Wake) else ""
         if action is None or after.network.is_whiteboard or after.time_us == before.time_us:
-            return str(move_text(before, after, is_decisive=False, opening=title))
+            return move_text(before, after, is_decisive=False, opening=title)
         acted = attrs.evolve(before, count=before.count + 1)
-        text = str(move_text(before, acted, is_decisive=False, opening=title))
-        return f"{text} {move_text(acted, after, is_decisive=False)}"
+        text = move_text(before, acted, is_decisive=False, opening=title)
+        return paragraph(text, move_text(acted, after, is_decisive=False))
 
 
 @attrs.frozen
@@ -103,12 +106,9 @@ class RaftRepetition:
 
 def repeat_with_raft(end: Moment, prepared: int) -> RaftRepetition:
     """Repeat all actions up to ``end``. Omit the moves in the first ``prepared`` events, as far as both runs agree."""
-    history = new_history(attrs.evolve(end.history.settings, variants=()))
-    history.client_plan = end.history.client_plan
-    history.planned_servers = end.history.planned_servers
-    checker = Checker(history)
+    checker, world = _start_with_raft(end)
     moves, turning_move = list[RepeatedMove](), None
-    for before, after in pairwise(_moment_pairs(World.at(history, watcher=checker), end)):
+    for before, after in pairwise(_moment_pairs(world, end)):
         move = RepeatedMove(before, after)
         is_routine = not moves and before.changed.count < prepared and after.changed is not end
         if is_routine and _is_unaffected(move):
@@ -119,6 +119,51 @@ def repeat_with_raft(end: Moment, prepared: int) -> RaftRepetition:
         elif move.records[1] or after.changed is end:
             moves.append(move)
     return RaftRepetition(checker, tuple(moves), turning_move)
+
+
+def same_stops_with_raft(
+    stops: Sequence[Moment], *, corrects_answers: bool
+) -> tuple[Checker, list[Cursor]]:
+    """Repeat all actions up to the last of the stops. Return the checker of Raft's run, and its stops.
+
+    An omitted action leaves an event without an effect, so events have the same numbers until the runs differ.
+    """
+    end, branch = stops[-1], stops[-1].branch
+    checker, world = _start_with_raft(end)
+    actions = [
+        (attrs.evolve(end, count=number, time_us=branch[number].time_us), branch[number].event)
+        for number in branch.act_numbers(0, end.count)
+    ]
+    places = sorted([*((stop, None) for stop in stops), *actions], key=lambda it: it[0].count)
+    repeated, delay_us = [], 0
+    for moment, event in places:
+        _run_as_far_as(world, moment, delay_us)
+        delay_us = world.time_us - moment.time_us
+        if not isinstance(event, Acted):
+            repeated.append(Cursor(world.branch, len(world.branch), world.time_us))
+        elif event.note or isinstance(event.act, VariantAction):
+            omitted = Acted(event.act, event.note or "the servers follow Raft's rules")
+            world.record(omitted, -1, NETWORK, world.network, ())
+        elif corrects_answers and isinstance(event.act, Decide):
+            perform(world, without_message_id(_with_rafts_answer(event.act, moment)))
+        else:
+            perform(world, without_message_id(event.act))
+    return checker, repeated
+
+
+def _with_rafts_answer(act: Decide, before: Moment) -> Decide:
+    delivery = before.branch[before.count + 1].event
+    assert isinstance(delivery, Delivered)
+    decision = open_decisions(World.aside(before), delivery.flight)[act.decision]
+    return attrs.evolve(act, answer=decision.right)
+
+
+def _start_with_raft(end: Moment) -> tuple[Checker, World]:
+    history = new_history(attrs.evolve(end.history.settings, variants=()))
+    history.client_plan = end.history.client_plan
+    history.planned_servers = end.history.planned_servers
+    checker = Checker(history)
+    return checker, World.at(history, watcher=checker)
 
 
 def _moment_pairs(world: World, end: Moment) -> Iterator[MomentPair]:

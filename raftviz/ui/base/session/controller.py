@@ -192,6 +192,11 @@ class SessionController(SessionSelector):
         return str(self._explained.caption)
 
     @property
+    def given_caption(self) -> Text:
+        """The ``caption`` as ``show_caption`` has received it."""
+        return self._explained.caption
+
+    @property
     def tells_argument(self) -> bool:
         """Whether the sentence below the stage answers a question of the user about the logs."""
         return self._explained.tells_argument

@@ -97,6 +97,7 @@ QLabel[tone="muted"] { color: $muted; }
 QLabel[tone="accent"] { color: $accent; font-weight: 600; }
 QLabel[tone="good"] { color: $good; font-weight: 600; }
 QLabel[tone="broken"] { color: $broken; font-weight: 600; }
+QFrame[pointed="true"] { background: $accent_soft; border-radius: 4px; }
 QLabel#note { background: $raised; border: 1px solid $edge; border-radius: 8px; padding: 12px; }
 QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius: 8px;
     padding: 5px 12px; }

@@ -159,6 +159,7 @@ class RulesView(View):
         """Apply a theme."""
         story, ring = self.card.evidence.story, self.card.evidence.ring
         self._theme = story.picture.theme = story.moves.theme = theme
+        story.view.diagram.set_theme(theme)
         ring.theme = self.sizes.theme = theme
         for part in (self.sheet, self.card.bar, self.searches.bar):
             part.set_theme(theme)

@@ -1,4 +1,4 @@
-"""The story of a verdict: its moves, and the picture of the rows after the selected move.
+"""The story of a verdict: its moves, and its diagrams or the rows after the selected move.
 
 The panel *Rules* covers the stage. So it draws the story itself, instead of using a ``StoryPlayer``.
 """
@@ -6,6 +6,7 @@ The panel *Rules* covers the stage. So it draws the story itself, instead of usi
 from html import escape
 from math import ceil
 
+import attrs
 from PySide6.QtCore import QEvent, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QPainter, QPaintEvent, QTextDocument
 from PySide6.QtWidgets import (
@@ -16,6 +17,8 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
 from raftviz.tools.search.verdict.story import open_story
 from raftviz.ui.base.qt.menu_keys import keep_keys
@@ -29,6 +32,15 @@ from raftviz.ui.base.widgets.row_list import AnyIndex
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stories.diagram_switch import DiagramSwitch
+from raftviz.ui.stories.ending_diagrams import (
+    WITH_RAFTS_RULE,
+    WITH_YOUR_RULE,
+    beside_raft,
+    change_compares_contents,
+    first_played,
+)
+from raftviz.ui.stories.session import ContinuationSession
 
 _BAR, _GAP, _PADDING = 3, 6, 2
 """In pixels: the width of a term's bar, the space between terms, and above and below a text."""
@@ -178,8 +190,22 @@ class StoryView(QWidget):
         super().__init__()
         self._story: HarmStory | None = None
         self.picture, self.moves = StoryPicture(), MoveList()
-        self.moves.currentRowChanged.connect(self.picture.show_move)
-        column_layout(self, (self.picture, 1), self.moves, margins=0, spacing=10)
+        self.view = DiagramSwitch(self.picture)
+        self._first_drawn = 0
+        """The index of the move that has the first column of the diagrams."""
+        self.moves.currentRowChanged.connect(self._show_move)
+        self.view.diagram.section_pointed.connect(self._select_section)
+        column_layout(self, (self.view, 1), self.moves, margins=0, spacing=4)
+
+    def _show_move(self, at: int) -> None:
+        self.picture.show_move(at)
+        self.view.diagram.mark_section(max(0, at + 1 - self._first_drawn))
+        if 0 <= at < self._first_drawn:
+            self.view.choose(cards=True)
+
+    def _select_section(self, number: int) -> None:
+        if number:
+            self.moves.setCurrentRow(self._first_drawn + number - 1)
 
     @guarded(default=QSize())
     def sizeHint(self) -> QSize:
@@ -191,9 +217,25 @@ class StoryView(QWidget):
         if story is self._story:
             return
         self._story, run, tables = story, open_story(story), []
+        stops = [Cursor(run.branch, 0, 0)]
         for move in story.moves:
             run.seek_event(move.end - 1)
+            stops.append(run.cursor)
             tables.append(still_table(run))
         self.picture.tables = tables
-        self.picture.updateGeometry()
+        self.view.updateGeometry()
+        self._first_drawn = first_played(story.moves)
         self.moves.show_moves(story.moves)
+        self._draw(story, run, stops)
+
+    def _draw(self, story: HarmStory, run: Session, stops: list[Cursor]) -> None:
+        first = self._first_drawn
+        texts = [move.text for move in story.moves[first:]]
+        played = ContinuationSession(run.checker, stops[first:], texts, run.spoilers.secrecy)
+        played.harms += tuple(violation.property for violation in run.violations[-1:])
+        _, (changed, rafts) = beside_raft(played, first + 1)
+        scopes = (
+            attrs.evolve(changed, title=WITH_YOUR_RULE, tone="broken"),
+            attrs.evolve(rafts, title=WITH_RAFTS_RULE, tone="good"),
+        )
+        self.view.show_scopes(scopes, prefers_cards=change_compares_contents(run.moment.variants))

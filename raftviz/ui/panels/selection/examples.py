@@ -42,9 +42,7 @@ class AnswerExample:
         for number, move in enumerate(self.moves, 1):
             play_move(world, move)
             opening, is_last = OPENINGS.get(type(move), ""), number == len(self.moves)
-            texts.append(
-                str(move_text(moments[-1], world.moment, is_decisive=is_last, opening=opening))
-            )
+            texts.append(move_text(moments[-1], world.moment, is_decisive=is_last, opening=opening))
             moments.append(world.moment)
         stops = [Cursor(world.branch, moment.count, moment.time_us) for moment in moments]
         run = ContinuationSession(checker, stops, texts, secrecy)

@@ -9,6 +9,7 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_story
+from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.lessons.running.answers import answer_words, belief_text
@@ -53,11 +54,16 @@ def following_answer(
     return attrs.evolve(story, opening=opening, outcome=outcome)
 
 
+def _numbered(number: int, text: Text) -> Phrase:
+    first, *others = as_phrase(text).items
+    return paragraph(Phrase((f"{number}. ", first)), *others)
+
+
 def _judged(story: SideStory, decision: OpenDecision, answer: int, moment: Moment) -> SideStory:
     """Add what the column of a lesson says: the numbers of the moves, the verdict, the reason and the rule."""
     assert story.endings is not None
     numbers = count(1)
-    story.run.texts = [text and f"{next(numbers)}. {text}" for text in story.run.texts]
+    story.run.phrases = [text and _numbered(next(numbers), text) for text in story.run.phrases]
     sentences = (
         str(verdict_text(decision)),
         missing_rule_text(change_of(decision, answer), moment),

@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 
-from PySide6.QtCore import Qt, QTimer
-from PySide6.QtWidgets import QScrollArea, QWidget
+from PySide6.QtCore import QEvent, Qt, QTimer, Signal
+from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
 
 from raftviz.ui.base.qt.announcements import UNSPOKEN
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, text_label
@@ -19,11 +20,37 @@ BOTH_ENDINGS = "Show both endings"
 SAME_BAD_LUCK = "Show the same bad luck with Raft's answer"
 
 
+class _SentenceRow(QFrame):
+    """A numbered sentence. It calls ``point`` with its ``move`` when the pointer enters, and with 0 when it leaves."""
+
+    def __init__(self, mark: str, sentence: str, move: int, point: Callable[[int], object]) -> None:
+        super().__init__()
+        self._move, self._point = move, point
+        number = text_label(mark, scale=PROSE_SCALE, wraps=False)
+        number.setProperty(UNSPOKEN, "true")
+        words = text_label(sentence, scale=PROSE_SCALE)
+        row_layout(self, number, (words, 1), margins=0, spacing=6)
+        for label in (number, words):
+            label.setAlignment(Qt.AlignmentFlag.AlignTop)
+
+    @guarded
+    def enterEvent(self, _: QEvent) -> None:
+        self._point(self._move)
+
+    @guarded
+    def leaveEvent(self, _: QEvent) -> None:
+        self._point(0)
+
+
 class GrowingStory(QWidget):
     """Adds the sentence of each move when the picture has shown it, and the outcome after the last one."""
 
+    move_pointed = Signal(int)
+
     def __init__(self) -> None:
         super().__init__()
+        self.rows: dict[int, QWidget] = {}
+        """The sentences by the numbers of their moves."""
         self.sentences: list[str] = []
         self._opening = text_label(scale=PROSE_SCALE)
         self.outcome = text_label(tone="strong", scale=PROSE_SCALE)
@@ -33,21 +60,24 @@ class GrowingStory(QWidget):
     def tell(self, story: SideStory, moves: int) -> None:
         """Show the story up to the move with this number."""
         self._opening.setText(story.opening)
-        for sentence in [*filter(None, story.run.texts[:moves])][len(self.sentences) :]:
+        for move, sentence in enumerate(story.run.texts[:moves], 1):
+            if not sentence or move in self.rows:
+                continue
             at = len(self.sentences)
             self.sentences.append(sentence)
             mark = story.numbers[at] if story.numbers else f"{at + 1}."
-            number = text_label(mark, scale=PROSE_SCALE, wraps=False)
-            number.setProperty(UNSPOKEN, "true")
-            words = text_label(sentence, scale=PROSE_SCALE)
-            self._moves.addLayout(row_layout(None, number, (words, 1), margins=0, spacing=6))
-            for label in (number, words):
-                label.setAlignment(Qt.AlignmentFlag.AlignTop)
-                label.show()
+            self.rows[move] = row = _SentenceRow(mark, sentence, move, self.move_pointed.emit)
+            self._moves.addWidget(row)
+            row.show()
         if moves == story.moves:
             self.outcome.setText(story.endings[0].text if story.endings else story.outcome)
         for label in (self._opening, self.outcome):
             label.setVisible(bool(label.text()))
+
+    def mark_move(self, number: int) -> None:
+        """Tint the sentence of the move with this number, or none for 0."""
+        for move, row in self.rows.items():
+            set_style_property(row, "pointed", move == number)
 
 
 class ConsequenceView(QWidget):
@@ -80,6 +110,8 @@ class ConsequenceView(QWidget):
         self._wants_focus = False
         self._scroller = QTimer(self, singleShot=True, interval=30)
         self._scroller.timeout.connect(self._scroll)
+        self.story.move_pointed.connect(review.point_at_move)
+        review.move_pointed.connect(self.story.mark_move)
         review.changed.connect(self._refresh)
         self._refresh()
 

@@ -24,14 +24,22 @@ from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.model import Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
+from raftviz.ui.stage.diagram.comparison import compared
+from raftviz.ui.stories.ending_diagrams import (
+    LEAST_MOVES,
+    WITH_RAFTS_RULE,
+    WITH_YOUR_RULE,
+    beside_raft,
+    change_compares_contents,
+    decision_compares_contents,
+    decision_scope,
+    first_played,
+)
 from raftviz.ui.stories.ending_tables import ending_tables, harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
 
 UNCOVERED = "Now you see all servers."
-
-_LEAST_MOVES = 3
-"""A story begins at the move in which its bug matters, unless fewer moves than these would remain."""
 
 _WITHOUT_STORY = {
     "one_follower_is_enough": (
@@ -61,24 +69,32 @@ def of_decision(
     )
     yours.harms = harms_of(decision)
     titles, tables = ending_tables(yours, rafts, decision, found.kind)
-    opening = UNCOVERED
+    opening, premise = UNCOVERED, ""
     if past := found.yours.past:
         voice = Voice(STANDARD_NAMING, decision.server.id)
-        titles = [f"{title}, if requests are lost" for title in titles]
+        premise = ", if requests are lost"
         opening = (
             f"This time nothing was lost. But suppose that the requests from {voice.names(past.sender)} "
             f"did not reach {voice.names(*past.unreached)}."
         )
     tone = "broken" if found.kind == "harm" else "strong"
+    own = decision_scope(yours, found.yours, f"With {answer_name}{premise}")
+    correct = decision_scope(rafts, found.rafts, f"With {rafts.branch.name}{premise}")
+    scopes = compared(own, attrs.evolve(correct, numbers=own.numbers))
     endings = (
-        RunEnding(titles[0], tables[0], found.yours.ending, tone),
-        RunEnding(titles[1], tables[1], found.rafts.ending, "good"),
+        RunEnding(titles[0] + premise, tables[0], found.yours.ending, tone, scopes[0]),
+        RunEnding(titles[1] + premise, tables[1], found.rafts.ending, "good", scopes[1]),
     )
     yours.rewind()
     has_premise = past is not None
     has_bad_luck = has_premise or any(_is_bad_luck(scene.act) for scene in found.yours.scenes)
     return SideStory(
-        yours, opening, endings=endings, has_premise=has_premise, has_bad_luck=has_bad_luck
+        yours,
+        opening,
+        endings=endings,
+        prefers_cards=decision_compares_contents(decision),
+        has_premise=has_premise,
+        has_bad_luck=has_bad_luck,
     )
 
 
@@ -103,7 +119,7 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Si
 def of_changed_rule(
     variant: str,
     secrecy: Secrecy,
-    least_moves: int = _LEAST_MOVES,
+    least_moves: int = LEAST_MOVES,
     *,
     names_raft: bool = False,
     verdict: Verdict | None = None,
@@ -120,22 +136,26 @@ def of_changed_rule(
         statements, ending = _WITHOUT_STORY[variant]
         text, moves = f"raft 1\n{statements}\n", ()
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
-    first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))
-    first = max(0, min(first, len(moves) - least_moves))
+    first = first_played(moves, least_moves)
     counts = [0, *(move.end for move in moves[:-1])][first:]
     stops = [Cursor(broken.branch, count, broken.branch.time_at(count)) for count in counts]
     texts = [f"{move.text} {move.in_raft}".strip() if names_raft else move.text for move in moves]
     texts = texts[first:] or [ending]
     run = ContinuationSession(broken.checker, [*stops, broken.cursor], texts, secrecy)
     run.harms += tuple(violation.property for violation in broken.violations[-1:])
-    run.finish(-1)
+    _, scopes = beside_raft(run)
     tables = harm_tables(run, correct)
     endings = (
-        RunEnding("With your rule", tables[0], ending, "broken"),
-        RunEnding("With Raft's rule", tables[1], "The same actions do no harm.", "good"),
+        RunEnding(WITH_YOUR_RULE, tables[0], ending, "broken", scopes[0]),
+        RunEnding(WITH_RAFTS_RULE, tables[1], "The same actions do no harm.", "good", scopes[1]),
     )
     run.rewind()
-    return SideStory(run, "Here is another cluster, whose servers have this bug.", endings=endings)
+    return SideStory(
+        run,
+        "Here is another cluster, whose servers have this bug.",
+        endings=endings,
+        prefers_cards=change_compares_contents([variant]),
+    )
 
 
 def _end_of(text: str, variants: tuple[str, ...], secrecy: Secrecy) -> Session:

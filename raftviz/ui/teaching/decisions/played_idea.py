@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
@@ -17,9 +18,19 @@ from raftviz.teaching.lessons.running.open_questions import secrecy_after
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.running.wrong_ideas import idea_error, play_idea, start_of
+from raftviz.ui.stage.model.cards.figures import still_table
+from raftviz.ui.stories.ending_diagrams import (
+    WITH_RAFTS_RULE,
+    beside_raft,
+    change_compares_contents,
+    scope_of,
+)
+from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession, side_checker
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.stories.story import RunEnding, SideStory
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+
+_OTHER_RESULT = "The same actions do not have this result."
 
 
 def of_idea(
@@ -43,7 +54,36 @@ def of_idea(
     staging = attrs.evolve(WATCHED_STORY, own_server=own_server, labels=labels)
     run.spoilers.staged = lambda: staging
     run.title = home.title
-    return SideStory(run, idea.opening, idea.ending)
+    run.finish(-1)
+    # Raft's run must not help to find a hidden bug.
+    secrets = home.history.hidden_variants if home.history.is_bug_hunt else frozenset()
+    changes = run.moment.variants
+    is_open = secrets.isdisjoint(changes)
+    breaks_rule = bool(changes) or run.moment.network.is_overruled
+    endings = _endings(run, idea, start, may_compare=is_open and breaks_rule)
+    run.rewind()
+    prefers_cards = is_open and change_compares_contents(changes)
+    return SideStory(run, idea.opening, idea.ending, endings, prefers_cards, is_by_author=True)
+
+
+def _endings(
+    run: ContinuationSession, idea: WrongIdea, start: Cursor, *, may_compare: bool
+) -> tuple[RunEnding, ...]:
+    """Return the ending of an idea. Add Raft's if its rules lead to the same start, but to another result."""
+    tone = "broken" if run.violations else "strong"
+    if may_compare:
+        raft, (own, correct) = beside_raft(run, corrects_answers=True)
+        has_same_start = own.focus is not None and own.focus >= start.count
+        ends_alike = idea.check.holds(StateCursor(raft.history, raft.branch, raft.count))
+        if own.first < run.stops[0].count:  # The runs part in the preparation, which stays unseen.
+            own, correct = scope_of(run), scope_of(raft)
+        if has_same_start and not ends_alike and not raft.violations:
+            tables = harm_tables(run, raft)
+            return (
+                RunEnding("With this idea", tables[0], idea.ending, tone, own),
+                RunEnding(WITH_RAFTS_RULE, tables[1], _OTHER_RESULT, "good", correct),
+            )
+    return (RunEnding("In this run", still_table(run), idea.ending, tone, scope_of(run)),)
 
 
 def refutation(answer: Answer, run: LessonRun) -> SideStory | None:
@@ -54,11 +94,13 @@ def refutation(answer: Answer, run: LessonRun) -> SideStory | None:
         return None
     home, question = run.session, answer.question
     known = secrecy_after(answer, run.current, run.lesson.servers, home.spoilers.details)
-    idea = question.idea(answer.value)
+    idea = written = question.idea(answer.value)
     if idea is None and run.lesson.name != UNSTORED:  # A puzzle plays its own elections.
         idea = misjudged_election(answer, home)
     if idea and idea_error(idea, home, answer.asked_at) is None:
-        return of_idea(home, answer.asked_at, idea, of_story(known), question.own_server)
+        story = of_idea(home, answer.asked_at, idea, of_story(known), question.own_server)
+        # In a misjudged election, the voters compare logs.
+        return story if written else attrs.evolve(story, prefers_cards=True, is_by_author=False)
     for variant, sentence in implied_beliefs(answer).items():
         if variant not in hidden_variants(run.lesson, run.steps):
             story = of_changed_rule(variant, of_story(known))

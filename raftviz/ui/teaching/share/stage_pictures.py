@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.stage.diagram.layout import DiagramSheet
 from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
 from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.stage.layout import StageLayout, stage_layout
@@ -132,6 +133,12 @@ class StagePictures:
         pieces = logs_pieces(table, grid_for(table, room, reach))
         spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
         return {"size": area[2:], "spots": spots}
+
+    def diagram(self, sheet: DiagramSheet) -> dict[str, object]:
+        """Return the picture of a sheet with all its events."""
+        spot = self._spots.number((sheet_symbol(self._drawings, sheet), 0, 0))
+        size = sheet.width, sheet.height
+        return {"size": size, "spots": [spot], "words": sheet_description(sheet)}
 
     def _spot(self, piece: Piece, area: Box) -> Spot:
         look, box = piece.look, Box(0, 0, round(piece.box.w, 1), round(piece.box.h, 1))

@@ -16,8 +16,8 @@ from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.teaching.share.drawings import Drawings, Track
 
 
-def sheet_symbol(drawings: Drawings, sheet: DiagramSheet, now: Moment) -> int:
-    """Return the symbol of a sheet at a moment. Equal pictures share a symbol."""
+def sheet_symbol(drawings: Drawings, sheet: DiagramSheet, now: Moment | None = None) -> int:
+    """Return the symbol of a sheet at a moment, or at its end. Equal pictures share a symbol."""
     return drawings.symbol(
         tuple(sheet_drawing(sheet, LIGHT, now)),
         Box(0, 0, sheet.width, sheet.height),

@@ -2,6 +2,8 @@
 
 from collections.abc import Generator
 
+from PySide6.QtGui import QFont
+
 from raftviz.core.explain.decisions import decision_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -11,7 +13,12 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
+from raftviz.ui.stage.diagram.selection import DiagramDraft
+from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
+from raftviz.ui.stories.story import RunEnding, SideStory
 from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_decision
@@ -21,6 +28,9 @@ from raftviz.ui.teaching.share.stage_pictures import StagePictures
 
 _GOES_ON = "The run goes on with Raft's answer."
 _WITHOUT_BAD_LUCK = "The run goes on with Raft's answer, and without the bad luck."
+
+_SHEET_WIDTH, _SHEET_HEIGHT = 780, 600
+_SWITCHES = {"cards": SHOW_CARDS, "diagram": SHOW_DIAGRAM, "otherRun": SHOW_OTHER_RUN}
 
 Preparing = Generator[None, None, dict[str, object]]
 
@@ -75,15 +85,14 @@ def wrong_idea(pictures: StagePictures, story: SideStory, answer: str) -> Prepar
 
 
 def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
-    """Return the picture before the first move and after each move, and the outcome or both endings."""
+    """Return the picture before the first move and after each move, and the endings as cards and diagrams."""
     run = story.run
     playback = [pictures.stage(resting_picture(run, story.opening))]
-    for scene, text in enumerate(run.texts):
+    for scene, text in enumerate(run.phrases):
         run.finish(scene)
         playback.append(pictures.stage(resting_picture(run, text)))
         yield
-    if story.endings is None:
-        return {"playback": playback, "outcome": story.outcome, "hasPremise": story.has_premise}
+    assert story.endings is not None
     reach = max(side.table.last_index for side in story.endings)
     endings = [
         {
@@ -94,4 +103,26 @@ def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
         }
         for side in story.endings
     ]
-    return {"playback": playback, "endings": endings, "hasPremise": story.has_premise}
+    yield
+    sheets = _sheets(story.endings)
+    yield
+    return {
+        "playback": playback,
+        "hasPremise": story.has_premise,
+        "endings": endings,
+        "diagrams": [*map(pictures.diagram, sheets)],
+        "prefersCards": story.prefers_cards or not all(map(_is_whole, sheets)),
+        "switches": _SWITCHES,
+    }
+
+
+def _sheets(endings: tuple[RunEnding, ...]) -> list[DiagramSheet]:
+    """Return one sheet with all diagrams. If they do not fit together, return a sheet for each."""
+    drafts = [DiagramDraft(side.titled_scope) for side in endings]
+    room = _SHEET_WIDTH, _SHEET_HEIGHT, DiagramSizes(QtTypeface(QFont().family()))
+    together = lay_out(drafts, *room)
+    return [together] if _is_whole(together) else [lay_out([draft], *room) for draft in drafts]
+
+
+def _is_whole(sheet: DiagramSheet) -> bool:
+    return bool(sheet.panels) and not sheet.is_cut and sheet.height <= _SHEET_HEIGHT

@@ -54,7 +54,7 @@ def pictures_of_round(
     yield _at_rest(f"{name}-right", home)
     found = result_of(find_consequence(home.checker, start, decision, tempting_answer(decision)))
     session = of_decision(home, start, decision, found).run
-    for scene, caption in enumerate(session.texts):
+    for scene, caption in enumerate(session.phrases):
         session.finish(scene)
         yield _at_rest(f"{name}-scene-{scene + 1}", session, caption)
 

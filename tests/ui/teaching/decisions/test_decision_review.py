@@ -13,6 +13,7 @@ from raftviz.core.sim.actions.types import Crash, Decide, Timeout
 from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
 from raftviz.core.sim.events import Acted
 from raftviz.raft.rules import RULES
+from raftviz.raft.sentences import Phrase
 from raftviz.tools.consequences.future import HARMS
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions import takeover
@@ -150,6 +151,14 @@ def test_the_caption_tells_the_scene_that_plays(person: Person) -> None:
     watch_wrong_vote(person)
     person.wait(1.2, frames=12)
     assert person.window.controller.caption.startswith("You vote for S3.")
+
+
+def test_the_caption_knows_which_servers_a_scene_names(person: Person) -> None:
+    watch_wrong_vote(person)
+    panel(person).takeover.review.show_stop(1)
+    caption = person.window.controller.given_caption
+    assert isinstance(caption, Phrase)
+    assert 3 in caption.servers
 
 
 def test_the_endings_name_the_missing_rule_and_link_to_it(person: Person) -> None:

@@ -238,3 +238,16 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(person
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
     assert window.focusWidget() is panel(person).buttons.on
     assert WITHOUT_BAD_LUCK in spoken(person)
+
+
+def test_a_sentence_and_its_column_mark_each_other(person, lessons, monkeypatch):
+    review, marked = decide(person, YES), []
+    review.show(at_end=True)
+    review.endings.view.choose(cards=False)
+    diagram, rows = review.endings.view.diagram, view(person).story.rows
+    diagram.section_pointed.emit(1)
+    assert [move for move, row in rows.items() if row.property("pointed")] == [1]
+    monkeypatch.setattr(diagram, "mark_section", marked.append)
+    rows[1].enterEvent(None)
+    rows[1].leaveEvent(None)
+    assert marked == [1, 0]

@@ -251,3 +251,9 @@ def test_a_challenge_that_states_its_wrong_rule_names_no_missing_rule(person: Pe
     win(person, str(Path(__file__).parents[4] / "lessons" / "47-half-is-enough.md"))
     assert offer(person)
     assert not panel(person).findChildren(MissingRule)
+
+
+def test_the_diagrams_part_at_the_win_and_not_where_the_bug_is_enabled():
+    story = story_of(HALF + "elect S1 with S2\nelect S3 with S4\n")
+    records = [it.scope.end.branch[it.scope.focus] for it in story.endings]
+    assert [type(it.after.server.role).__name__ for it in records] == ["Leader", "Candidate"]

@@ -154,7 +154,7 @@ def test_a_wrong_idea_plays_at_once(tmp_path):
     question = parts_of(tmp_path, lesson=sample_lessons.HEAD + CURE)[0]["question"]
     (story,) = (choice["consequence"] for choice in question["choices"] if "consequence" in choice)
     assert question["playsAtOnce"]
-    assert (len(story["playback"]), story["outcome"]) == (3, "The client waits.")
+    assert (len(story["playback"]), story["endings"][0]["caption"]) == (3, "The client waits.")
 
 
 @pytest.mark.slow
@@ -174,6 +174,7 @@ class TestDecision:
         (wrong,) = (choice for choice in question["choices"] if "consequence" in choice)
         assert wrong["value"] not in question["right"]
         assert wrong["consequence"]["endings"][0]["isHarm"]
+        assert "wins term" in wrong["consequence"]["diagrams"][0]["words"]
 
     def test_the_other_servers_appear_only_after_the_answer(self, tmp_path):
         part = parts_of(tmp_path, self.ITEM)[0]

@@ -19,7 +19,7 @@ from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.stories.story import SideStory, generated_caption
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
@@ -88,7 +88,7 @@ def show_change(detours: Detours, change: str) -> None:
     assert verdict is not None
     if verdict.story is None:
         title = f"{what_if_question(change)} {verdict.headline}"
-        detours.show(_cluster_with(change, options), title, verdict.reason)
+        detours.show(_cluster_with(change, options), title, generated_caption(verdict.reason))
     else:
         title = f"{what_if_question(change)} {_short_verdict(verdict)}"
         story = story_of_change(change, verdict, options)
@@ -115,7 +115,7 @@ def story_of_change(change: str, verdict: Verdict, options: Options) -> SideStor
     # The ending tells the harm. The reason for an extension would only repeat the question.
     outcome = f"This is unsafe if {answer.extension}." if answer.extension else answer.reason
     changed = attrs.evolve(changed, title="With this rule", text=str(capitalized(answer.ending)))
-    return SideStory(played.run, opening, outcome, (changed, rafts))
+    return attrs.evolve(played, opening=opening, outcome=outcome, endings=(changed, rafts))
 
 
 def _cluster_with(change: str, slide_options: Options) -> Detour:

@@ -31,7 +31,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stories.player import StoryPlayer
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.stories.story import SideStory, generated_caption
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 BACK = "Back to the slide"
@@ -99,7 +99,7 @@ class Detours(QObject):
         """Runs while a whiteboard plays, because it has no clock."""
         self.pace.timeout.connect(self._step_if_shown)
         self._standstill: tuple[Cursor, str] | None = None
-        self._caption = ""
+        self._caption: Text = ""
         """The caption of the slide during a detour."""
         self._origin = self._controller.session
         self._shown: Session | None = None
@@ -195,7 +195,7 @@ class Detours(QObject):
             return
         moment, selected = controller.session.moment, controller.selected
         note = _recording_note(moment) if moment.history.is_recording else ""
-        self.show(Detour(controller.session), self.title, note)
+        self.show(Detour(controller.session), self.title, generated_caption(note))
         controller.select(selected)
 
     def show(self, session: Session, title: str, sentence: Text = "") -> None:
@@ -203,7 +203,7 @@ class Detours(QObject):
         controller = self._controller
         session.playback.speed = controller.session.playback.speed
         if not self.current:
-            self._caption = controller.caption
+            self._caption = controller.given_caption
             self.leaving_slide.emit()
             self._origin = controller.session
         self._shown, self._title, self.revealed, self._solved = session, title, frozenset(), None
@@ -254,7 +254,7 @@ class Detours(QObject):
         elif isinstance(shown, Detour) and not self.last_words:
             self._step()
         else:
-            sentence, revealed = self._controller.caption, self.revealed
+            sentence, revealed = self._controller.given_caption, self.revealed
             self.leave()
             self._way_back = _WayBack(self._place, sentence, revealed)
         return True
@@ -429,5 +429,5 @@ class Detours(QObject):
     def _show(self, answers: PositionAnswers | None, outlook: str) -> None:
         self.answers = answers
         if self.current:
-            self._controller.show_caption(outlook)
+            self._controller.show_caption(generated_caption(outlook))
         self.changed.emit()

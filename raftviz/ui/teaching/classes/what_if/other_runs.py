@@ -24,7 +24,7 @@ from raftviz.teaching.classes.what_if.sent_messages import PastMessage, losable_
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.stories.session import ContinuationSession
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.stories.story import SideStory, generated_caption
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import story_details
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
@@ -113,7 +113,8 @@ def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) 
     show.detours.show(detour, f"What if {sent.words} is lost?")
     show.detours.perform(Drop(selector_of(sent.flight)))
     if sent.flight.cause < now.count and not is_flying:
-        context.controller.show_caption(f"{GOING_BACK} {capitalized(sent.words)} is lost.")
+        loss = f"{GOING_BACK} {capitalized(sent.words)} is lost."
+        context.controller.show_caption(generated_caption(loss))
 
 
 def prepared_stories(context: AppContext, show: SlideShow) -> WhatIfOffer:
@@ -144,4 +145,4 @@ def _show_cluster(context: AppContext, show: SlideShow, servers: int) -> None:
     now, secrecy = _stretch(context, show)[0], _secrecy(context, show, "roles")
     fresh = fresh_cluster(current_settings(now), servers, is_whiteboard=now.network.is_whiteboard)
     title = f"What if the cluster has {counted(servers, 'server')}?"
-    show.detours.show(detour_from(fresh, secrecy), title, size_sentence(servers))
+    show.detours.show(detour_from(fresh, secrecy), title, generated_caption(size_sentence(servers)))

@@ -29,6 +29,11 @@ from raftviz.teaching.lessons.running.against_raft import (
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.teaching.lessons.running.ending_contrast import ending_contrast, has_wrong_value
 from raftviz.tools.consequences.delay import still_waiting
+from raftviz.ui.stories.ending_diagrams import (
+    WITH_RAFTS_RULE,
+    beside_raft,
+    change_compares_contents,
+)
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import RunEnding, SideStory
@@ -54,7 +59,9 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     staging = attrs.evolve(raft.staging, permissions=permissions)
     raft.spoilers.staged = lambda: staging
     raft.turning_stop = moves.index(turning_move) + 1 if turning_move else 0
-    changed = ContinuationSession(home.checker, [_cursor(win.end)] * 2, (), secrecy)
+    made = [moves[0].before.changed, *(move.after.changed for move in moves)]
+    # The card lists no sentences, so the columns of the diagram have no numbers.
+    changed = ContinuationSession(home.checker, [*map(_cursor, made)], [""] * len(moves), secrecy)
     opening = "The servers now follow Raft's rules, and the same moves are made."
     if moves[0].before.changed.count < win.prepared:
         opening += " We begin before your task, because the changed rule acted earlier."
@@ -62,6 +69,7 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
         raft,
         opening,
         endings=_endings(changed, raft, repetition),
+        prefers_cards=not win.hides_rule and change_compares_contents(win.end.variants),
         turning_texts=(*_turning_texts(turning_move, win),) if turning_move else (),
     )
 
@@ -96,6 +104,7 @@ def _endings(
     raft.finish(-1)
     for run in (changed, raft):
         run.harms += _FURTHER_HARMS
+    _, scopes = beside_raft(changed)
     left, right = harm_tables(changed, raft)
     harm, harm_in_raft = _harm(changed), _harm(raft)
     contrast = None if _loss(changed) else ending_contrast(changed.moment, raft.moment)
@@ -114,8 +123,8 @@ def _endings(
     tone = "broken" if harm else "strong"
     tone_in_raft = "broken" if harm_in_raft else "good"
     return (
-        RunEnding("With the changed rule", left, text, tone),
-        RunEnding("With Raft's rule", right, " ".join(sentences), tone_in_raft),
+        RunEnding("With the changed rule", left, text, tone, scopes[0]),
+        RunEnding(WITH_RAFTS_RULE, right, " ".join(sentences), tone_in_raft, scopes[1]),
     )
 
 

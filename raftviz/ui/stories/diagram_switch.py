@@ -1,0 +1,120 @@
+"""Shows either the diagrams of a story or its cards, with a button that switches between them."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QEvent, QSize
+from PySide6.QtWidgets import QWidget
+
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.stage.diagram.model import DiagramScope
+from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
+
+_ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
+
+
+class DiagramSwitch(QWidget):
+    """Until the user chooses, it shows the diagrams if they fit, and if the story does not prefer the ``cards``."""
+
+    def __init__(self, cards: QWidget) -> None:
+        super().__init__()
+        self.cards, self.diagram = cards, DiagramView(LIGHT)
+        self._scopes: Sequence[DiagramScope] = ()
+        self._wants_cards: bool | None = None
+        self._side = 0
+        self.switch = tool_button(SHOW_CARDS, tip="Switch between the messages and the logs")
+        self.other_run = tool_button(SHOW_OTHER_RUN, tip="There is room for only one diagram")
+        self.switch.clicked.connect(lambda: self.choose(cards=cards.isHidden()))
+        self.other_run.clicked.connect(self._show_other_run)
+        for button, name in ((self.switch, "cards-or-diagram"), (self.other_run, "other-run")):
+            button.setObjectName(name)
+            button.setProperty("compact", "true")
+        self.other_ending = text_label()
+        """While only one of two diagrams is shown, the line about the other run."""
+        self._buttons = QWidget()
+        row_layout(self._buttons, self.other_run, self.switch, margins=0, spacing=6)
+        for part in (cards, self.diagram, self.other_ending, self._buttons):
+            part.setParent(self)
+
+    def show_scopes(self, scopes: Sequence[DiagramScope], *, prefers_cards: bool) -> None:
+        """Show another story, and forget what the user has chosen."""
+        self._scopes, self._side = scopes, 0
+        self._wants_cards = True if prefers_cards else None
+        self._arrange()
+
+    def choose(self, *, cards: bool) -> None:
+        """Show the cards or the diagrams. A diagram that is too high scrolls."""
+        self._wants_cards = cards
+        self._arrange()
+
+    def set_font_px(self, font_px: int) -> None:
+        """Set the text size of the diagrams, for a slide."""
+        self.diagram.font_px = font_px
+        self.other_ending.setStyleSheet(f"font-size: {font_px}px")
+        self._arrange()
+
+    def _show_other_run(self) -> None:
+        self._side = 1 - self._side
+        self._show_alone(self._side)
+
+    def _arrange(self) -> None:
+        if not (self.isVisible() and self._scopes):
+            return
+        shows_cards = self._wants_cards
+        if not shows_cards:
+            fits = self._show_diagrams()
+            shows_cards = not fits and self._wants_cards is None
+        if shows_cards:
+            self._place(self.cards)
+        self.cards.setVisible(shows_cards)
+        self.diagram.setVisible(not shows_cards)
+
+    def _show_diagrams(self) -> bool:
+        """Show the diagrams together, or else one at a time. Return whether each of them is whole."""
+        self._place(self.diagram)
+        self.diagram.show_scopes(self._scopes)
+        if self._is_whole or len(self._scopes) == 1:
+            return self._is_whole
+        is_other_whole = self._show_alone(1 - self._side)
+        return self._show_alone(self._side) and is_other_whole
+
+    def _show_alone(self, side: int) -> bool:
+        self._place(self.diagram, self._scopes[1 - side])
+        self.diagram.show_scopes([self._scopes[side]])
+        return self._is_whole
+
+    @property
+    def _is_whole(self) -> bool:
+        sheet = self.diagram.sheet
+        return bool(sheet and sheet.panels and not sheet.is_cut and not self.diagram.scrolls)
+
+    def _place(self, picture: QWidget, omitted: DiagramScope | None = None) -> None:
+        """Place a picture above the buttons, and above the line about an ``omitted`` diagram."""
+        self.switch.setText(SHOW_DIAGRAM if picture is self.cards else SHOW_CARDS)
+        self.switch.setAccessibleName(self.switch.text())
+        self.other_run.setVisible(omitted is not None)
+        line, size = self.other_ending, self._buttons.sizeHint()
+        line.setText(f"{omitted.title}: {omitted.text}" if omitted and omitted.text else "")
+        set_style_property(line, "tone", omitted.tone if omitted else "")
+        left = self.width() - size.width()
+        height = max(size.height(), line.heightForWidth(left) if line.text() else 0)
+        top = self.height() - height
+        picture.setGeometry(0, 0, self.width(), top)
+        line.setGeometry(0, top, left, height)
+        self._buttons.setGeometry(left, self.height() - size.height(), size.width(), size.height())
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return QSize(1, self.cards.minimumSizeHint().height() + self.switch.sizeHint().height())
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Choose again what fits, when the room or the text size changes."""
+        if event.type() in _ARRANGING:
+            self._arrange()
+        return super().event(event)

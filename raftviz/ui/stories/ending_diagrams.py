@@ -1,0 +1,93 @@
+"""Chooses what the diagrams of endings show, and whether the cards come first. This module needs no Qt."""
+
+from collections.abc import Iterable, Sequence
+from itertools import count
+
+import attrs
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.sim.decisions.decision import LOG_UP_TO_DATE, OpenDecision
+from raftviz.core.sim.history import Moment
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.variants import variant_named
+from raftviz.teaching.lessons.running.against_raft import same_stops_with_raft
+from raftviz.tools.consequences.consequence import Continuation
+from raftviz.tools.search.verdict.model import StoryMove
+from raftviz.ui.stage.diagram.comparison import compared
+from raftviz.ui.stage.diagram.model import DiagramScope
+from raftviz.ui.stories.session import ContinuationSession
+
+YOU_DECIDE = "you decide"
+WITH_YOUR_RULE, WITH_RAFTS_RULE = "With your rule", "With Raft's rule"
+SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN = (
+    "Show the cards",
+    "Show the diagram",
+    "Show the other run",
+)
+
+LEAST_MOVES = 3
+"""A story begins at the move in which its bug matters, unless fewer moves than these would remain."""
+
+_LOG_RULES = "up-to-date", "entries-match", "replace-entries", "store-entries"
+_SNAPSHOT_RULES = "install", "compact"
+_MEMBER_RULES = "append-configuration", "one-change", "leave-cluster"
+_COMPARING_RULES = *_LOG_RULES, *_SNAPSHOT_RULES, *_MEMBER_RULES
+"""These rules of the rule book compare contents, which the cards show better than a diagram."""
+
+
+def decision_compares_contents(decision: OpenDecision) -> bool:
+    """Return whether the rule of a decision compares logs, snapshots or members."""
+    request, log = decision.flight.message, decision.server.log
+    if decision.case is LOG_UP_TO_DATE and isinstance(request, RequestVoteRequest):
+        # This case covers each granted vote, also if the logs end alike.
+        return (request.last_log_index, request.last_log_term) != (log.last_index, log.last_term)
+    return decision.case.rule in _COMPARING_RULES or bool(decision.members.outgoing)
+
+
+def change_compares_contents(changes: Iterable[str]) -> bool:
+    """Return whether one of the changed rules compares logs, snapshots or members."""
+    functions = {function.__name__ for rule in _COMPARING_RULES for function in RULES[rule].code}
+    return any(functions.intersection(variant_named(change).changed_rules) for change in changes)
+
+
+def first_played(moves: Sequence[StoryMove], least_moves: int = LEAST_MOVES) -> int:
+    """Return the index of the move with which the story of a verdict begins. The earlier ones are its past."""
+    first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))
+    return max(0, min(first, len(moves) - least_moves))
+
+
+def scope_of(run: ContinuationSession, first_number: int = 1) -> DiagramScope:
+    """Go to the end of a run, and return the scope of its moves. A move without a sentence has no number."""
+    run.finish(-1)
+    numbers = count(first_number)
+    return DiagramScope(
+        run.moment,
+        run.stops[0].count,
+        tuple(run.violations),
+        stops=tuple(stop.count for stop in run.stops),
+        numbers=tuple(str(next(numbers)) if text else "" for text in run.texts),
+        you=run.staging.own_server,
+    )
+
+
+def decision_scope(run: ContinuationSession, told: Continuation, title: str) -> DiagramScope:
+    """Return the scope of a run that begins with an answer. The server follows it in the next event."""
+    scope = scope_of(run)
+    if told.delay is not None:
+        scope = attrs.evolve(scope, awaited=told.delay.event, delay_words=told.delay.words)
+    return attrs.evolve(scope, focus=scope.first + 1, focus_words=YOU_DECIDE, title=title)
+
+
+def beside_raft(
+    run: ContinuationSession, first_number: int = 1, *, corrects_answers: bool = False
+) -> tuple[ContinuationSession, tuple[DiagramScope, DiagramScope]]:
+    """Repeat a run with Raft's rules. Return Raft's run at its end, and the scopes of both runs."""
+    yours = scope_of(run, first_number)
+    moments = [Moment(run.history, run.branch, it.count, int(it.time_us)) for it in run.stops]
+    checker, stops = same_stops_with_raft(moments, corrects_answers=corrects_answers)
+    raft = ContinuationSession(checker, stops, run.texts, run.spoilers.secrecy)
+    raft.harms, raft.spoilers.staged = run.harms, run.spoilers.staged
+    own, correct = compared(yours, scope_of(raft, first_number))
+    # The runs can part before the first sentence, for example in what a server saves.
+    first = own.first if own.focus is None else min(own.first, own.focus)
+    return raft, (attrs.evolve(own, first=first), attrs.evolve(correct, first=first))
