@@ -16,7 +16,11 @@ from raftviz.ui.stage.diagram.sizes import DiagramSizes
 _MOST_STRETCH = 2.5
 """A diagram with few events is stretched at most by this factor, so that its arrows stay steep."""
 
+LOOSER, TIGHTEST = (1.0, 0.75), 0.55
+"""The shares of their width that labels get on their own lane, in the order of the attempts."""
+
 _PAST_SHARE = 1 / 3
+"""The past gets more of the width only if it cannot be tighter, and if the story does not need the room."""
 
 
 @attrs.frozen
@@ -113,11 +117,15 @@ def columns_of(
             return None
     borders[-1] = needed = max(1.0, border, *(track.overhang for track in tracks))
     room, past = right - left, borders[0] if borders[1:] else 0.0
-    past_room = min(past * min(room / needed, _MOST_STRETCH), room * _PAST_SHARE)
-    if not diagrams[0].has_causes:  # The rest of the past is the decided message and its majority.
-        past_room = max(past_room, past)
+    has_spare_room = looseness == TIGHTEST and past + 1.5 * (needed - past) <= room
+    # Without causes, the past has only the decided message and its majority, which must stay.
+    if past > room * _PAST_SHARE and diagrams[0].has_causes and not has_spare_room:
+        return None
+    if (told := tracks[0].sections.get(1)) and told[0] == tracks[0].scope.focus:
+        past = tracks[0].positions[told[0]]
+    past_room = max(past, min(past * min(room / needed, _MOST_STRETCH), room * _PAST_SHARE))
     stretch = min((room - past_room) / max(1.0, needed - past), _MOST_STRETCH)
-    if stretch < 1 or past_room < past:
+    if stretch < 1:
         return None
 
     def scaled(x: float) -> float:

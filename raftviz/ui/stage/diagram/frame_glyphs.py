@@ -69,12 +69,13 @@ class FrameDrawing(PanelDrawing):
                 yield Figure(segment(column.at(0, 0), column.at(0, 1)), Stroke(theme.edge))
             if section and self._panel is self._sheet.panels[0]:
                 number = scope.numbers[section - 1] if scope.numbers else str(section)
-                box = Box.around(
-                    (left + right) / 2,
-                    ruler.y + ruler.h / 2,
-                    max(0.7 * font, self._sizes.words(number).w / 2 + 2),
-                    0.7 * font,
-                )
+                half = max(0.7 * font, self._sizes.words(number).w / 2 + 2)
+                x = (left + right) / 2
+                if scope.focus in self._places.xs and scope.section_of(scope.focus) == section:
+                    # The flag of the focus needs the room on the left of its line.
+                    beside = self._places.xs[scope.focus] + half + 0.4 * font
+                    x = max(x, min(beside, right - half))
+                box = Box.around(x, ruler.y + ruler.h / 2, half, 0.7 * font)
                 if number and not any(map(box.touches, taken)):
                     taken.append(box)
                     yield from symbols.pill(

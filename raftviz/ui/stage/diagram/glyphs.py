@@ -125,9 +125,13 @@ class _LaneDrawing(PanelDrawing):
                     stroke = round_stroke(theme.muted, 1.6, 0.01, 3)
                 yield Figure(segment((left, y), (right, y)), stroke)
                 if state.leads and (left == self._area.x or self._is_unmarked(left, y)):
-                    yield from symbols.crown(
-                        Box.around(left + 0.3 * font, y, 0.6 * font, 0.6 * font), state.term, theme
-                    )
+                    yield from symbols.crown(self._crown_box(left, y), state.term, theme)
+
+    def _crown_box(self, left: float, y: float) -> Box:
+        """Return a place at the start of a leader's lane, where no arrow begins."""
+        font, starts = self._font, (placed.path[0] for placed in self._places.arrows)
+        limits = (x - 0.85 * font for x, lane_y in starts if lane_y == y and x >= left)
+        return Box.around(min((left + 0.3 * font, *limits)), y, 0.6 * font, 0.6 * font)
 
     def _is_unmarked(self, x: float, y: float) -> bool:
         """Return whether a place on a lane is far enough from all marks for a crown."""

@@ -9,7 +9,7 @@ from itertools import chain
 import attrs
 
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.diagram.columns import columns_of
+from raftviz.ui.stage.diagram.columns import LOOSER, TIGHTEST, columns_of
 from raftviz.ui.stage.diagram.lanes import in_order_of_sides, lane_name, log_columns, longest_text
 from raftviz.ui.stage.diagram.model import CLIENTS, Diagram, DiagramScope
 from raftviz.ui.stage.diagram.placement import Placement
@@ -26,9 +26,6 @@ _MOST_IDLE = 7
 """In a larger cluster, only the servers that take part have lanes."""
 
 _MOST_MARKS = 36
-
-_LOOSER, _TIGHTEST = (1.0, 0.75), 0.55
-"""The shares of their width that labels get on their own lane, in the order of the attempts."""
 
 _NARROW = 36
 """Below this width in text sizes, the events need the room of “time →” and of the lanes' ends."""
@@ -114,14 +111,14 @@ def _sheet(
     titles = [(len(lines) * LINE_HEIGHT + 0.45) * font if lines else 0 for lines in texts]
     busy = set[int]().union(*(diagram.lanes for diagram in diagrams))
     above = (1.0 if CLIENTS in busy else _LABEL_ROW) * font
-    bracket = any(diagram.scope.awaited is not None for diagram in diagrams) * LINE_HEIGHT * font
+    brackets = [(diagram.scope.awaited is not None) * LINE_HEIGHT * font for diagram in diagrams]
     is_ruler_taken = bool(scope.stops or scope.focus_words)
     footnote = (is_ruler_taken and any(diagram.is_cut for diagram in diagrams)) * LINE_HEIGHT * font
     is_ruler_empty = is_narrow and scope.is_explanation and not diagrams[0].is_cut
     ruler_height = (0.3 if is_ruler_empty else RULER_HEIGHT) * font
-    margins = ruler_height + above + _LABEL_ROW * font + bracket + footnote
+    margins = ruler_height + above + _LABEL_ROW * font + footnote
     key = 1.1 * font * bool(logs)
-    room = (height - sum(titles) - key) / len(diagrams) - margins
+    room = (height - sum(titles) - sum(brackets) - key) / len(diagrams) - margins
     lanes = sorted({*busy, *shown_servers(scope)})
     if (
         busy
@@ -141,13 +138,13 @@ def _sheet(
     )
     ends = len(logs) * tile + 2 * FOLD_WIDTH if logs else _ROLE_WIDTH
     right = width - font * (0.3 if is_narrow else ends)
-    if not (tightest := columns_of(diagrams, left, right, sizes, _TIGHTEST)):
+    if not (tightest := columns_of(diagrams, left, right, sizes, TIGHTEST)):
         return None
-    looser = (columns_of(diagrams, left, right, sizes, looseness) for looseness in _LOOSER)
+    looser = (columns_of(diagrams, left, right, sizes, looseness) for looseness in LOOSER)
     for columns in chain(filter(None, looser), (tightest,)):
         panels, top = [], 0.0
-        for diagram, xs, lines, title in zip(
-            diagrams, columns.positions, texts, titles, strict=True
+        for diagram, xs, lines, title, bracket in zip(
+            diagrams, columns.positions, texts, titles, brackets, strict=True
         ):
             ruler = Box(left, top + title, right - left, ruler_height)
             area = Box(left, ruler.y + ruler.h, ruler.w, above + gaps * pitch + _LABEL_ROW * font)

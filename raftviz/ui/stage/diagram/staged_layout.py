@@ -18,9 +18,7 @@ from raftviz.ui.stage.diagram.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
 from raftviz.ui.stage.diagram.model import DiagramScope
 from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
-
-SLIDE_FONT_PX = 18
+from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX, DiagramSizes
 
 _COMPARED_EVENTS = 50
 """A copy of a run counts as the same run if this number of the latest events are equal."""

@@ -8,8 +8,8 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.sizes import FONT_PX
-from raftviz.ui.stage.diagram.staged_layout import SLIDE_FONT_PX, GrowingDiagram
+from raftviz.ui.stage.diagram.sizes import FONT_PX, SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
 from raftviz.ui.stage.diagram.widget import DiagramView
 
 

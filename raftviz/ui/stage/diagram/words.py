@@ -93,7 +93,8 @@ def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
 def _mark_sentences(mark: EventMark, scope: DiagramScope, after: Moment) -> Iterator[str]:
     if mark.lane == CLIENTS and (sent := after.branch[mark.number].cause) >= 0:
         yield _caption(moment_after(after, sent + 1))
-    yield _caption(after)
+    else:
+        yield _caption(after)
     yield _missing_copies(after)
     harm = shown_headline(single_event_headline(after, scope.violations), after)
     if harm.violation:

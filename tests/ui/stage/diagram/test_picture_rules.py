@@ -9,7 +9,7 @@ from raftviz.core.explain.wordings.change_words import COPIES_LABEL, LABELS, UNS
 from raftviz.core.sim.units import duration_words, ms
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.comparison import compared
+from raftviz.ui.stage.diagram.comparison import PARTING, compared
 from raftviz.ui.stage.diagram.exchanges import (
     DELAYED,
     DUPLICATE,
@@ -248,3 +248,20 @@ def test_a_growing_diagram_does_not_tell_the_next_action(before, action, words):
     sheet = sheet_of(scope_of(play(session, action)))
     assert words in text_of(sheet)
     assert words not in text_of(sheet, present)
+
+
+@pytest.mark.parametrize("width", [800, 1000])
+def test_no_number_takes_the_place_of_the_flag_where_the_runs_part(width):
+    sheet = sheet_of(*compared(*story_scopes("leader_stays_in_higher_term")), width=width)
+    assert text_of(sheet).count(PARTING) == 2
+
+
+def test_a_cause_stays_while_the_story_leaves_room_for_it():
+    session = board("elect S1 with S2 S3; elect S3 with S4 S5")
+    past = session.count
+    play(session, "crash S2")
+    scope = scope_of(
+        session, first=past, stops=(past, session.count), causes=frozenset(range(past))
+    )
+    diagram = sheet_of(scope, width=600).panels[0].places.diagram
+    assert words_of(diagram, Kind.WIN) == ["wins term 1", "wins term 2"]

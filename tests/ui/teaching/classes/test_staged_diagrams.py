@@ -23,7 +23,8 @@ from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.stage.diagram.glyphs import shown_items
 from raftviz.ui.stage.diagram.placement import PlacedMark
-from raftviz.ui.stage.diagram.staged_layout import SLIDE_FONT_PX, GrowingDiagram
+from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
 from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.teaching.classes.console_stage import ConsoleStage
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
