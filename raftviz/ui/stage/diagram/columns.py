@@ -20,7 +20,7 @@ LOOSER, TIGHTEST = (1.0, 0.75), 0.55
 """The shares of their width that labels get on their own lane, in the order of the attempts."""
 
 _PAST_SHARE = 1 / 3
-"""The past gets more of the width only if it cannot be tighter, and if the story does not need the room."""
+"""The past gets more of the width only if its labels are tight, and if the story does not need the room."""
 
 
 @attrs.frozen
@@ -117,7 +117,7 @@ def columns_of(
             return None
     borders[-1] = needed = max(1.0, border, *(track.overhang for track in tracks))
     room, past = right - left, borders[0] if borders[1:] else 0.0
-    has_spare_room = looseness == TIGHTEST and past + 1.5 * (needed - past) <= room
+    has_spare_room = looseness < 1 and past + 1.5 * (needed - past) <= room
     # Without causes, the past has only the decided message and its majority, which must stay.
     if past > room * _PAST_SHARE and diagrams[0].has_causes and not has_spare_room:
         return None

@@ -36,8 +36,8 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
     )
     causes = frozenset({*_causes(rafts, focus), *witnesses})
     tickets = frozenset(number for number in MarkMaker(yours).torn if number < focus)
-    rivals = [found.event for found in yours.violations if found.property is ELECTION_SAFETY]
-    last = yours.section_of(rivals[0]) if rivals else NEVER
+    rivals = [found for found in yours.violations if found.property is ELECTION_SAFETY]
+    last = yours.section_of(rivals[0].event) if rivals else NEVER
 
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
         record, other = scope.end.branch[focus], other_end.branch[focus]
@@ -46,6 +46,7 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
             focus=focus,
             focus_words=scope.focus_words or PARTING,
             causes=scope.causes | causes | tickets,
+            rivals=causes & {found.earlier for found in rivals},
             shows_disks=scope.shows_disks or shows_disks,
             instead=tuple(changes_of(other)) if other.part == record.part else None,
             other_end=other_end,

@@ -35,6 +35,8 @@ class DiagramScope:
     violations: tuple[Violation, ...] = ()
     causes: frozenset[int] = frozenset()
     """Further events to show, because they explain the later ones."""
+    rivals: frozenset[int] = frozenset()
+    """The ``causes`` in which the first of two leaders has won. Their marks stay, even if the room is scarce."""
     servers: frozenset[int] = frozenset()
     """If there are any, only these servers have lanes."""
     entry: Entry | None = None
@@ -102,6 +104,8 @@ class EventMark:
     harmed_at: int = NEVER
     timeouts: int = 0
     """If the mark stands for repeated timeouts, their number."""
+    named: tuple[int, ...] = ()
+    """The servers that its words name in place of their arrows."""
 
 
 Fate = Literal["arrived", "lost", "flying", "unsent"]
@@ -159,6 +163,7 @@ class Diagram:
 
     @property
     def lanes(self) -> set[int]:
-        """The lanes that take part."""
+        """The lanes that take part. A comparison also needs the named ones, or a minority could look like a majority."""
         ends = (lane for arrow in self.arrows for lane in arrow.lanes)
-        return {*(mark.lane for mark in self.marks), *ends}
+        named = (lane for mark in self.marks for lane in mark.named if self.scope.other_end)
+        return {*(mark.lane for mark in self.marks), *ends, *named}

@@ -115,7 +115,7 @@ class DiagramDraft:
             and (
                 has_causes
                 or mark.number >= self.scope.first
-                or mark.number in (*ends, self.scope.focus)
+                or mark.number in (*ends, self.scope.focus, *self.scope.rivals)
             )
         }
         marks |= {at: mark for at in ends - self._changes.keys() if (mark := self._mark(at))}
@@ -159,7 +159,7 @@ class DiagramDraft:
             return mark
         voters = sorted({arrow.flight.source for arrow in counted} - {mark.lane})
         names = ", ".join(map(self.scope.end.naming.name, voters))
-        return attrs.evolve(mark, words=f"{mark.words} with {names}")
+        return attrs.evolve(mark, words=f"{mark.words} with {names}", named=tuple(voters))
 
     def _all_wishes(self) -> Iterator[tuple[_Priority, Exchange]]:
         """Yield the exchanges that may be drawn, each with the majorities to which it belongs."""

@@ -265,3 +265,24 @@ def test_a_cause_stays_while_the_story_leaves_room_for_it():
     )
     diagram = sheet_of(scope, width=600).panels[0].places.diagram
     assert words_of(diagram, Kind.WIN) == ["wins term 1", "wins term 2"]
+
+
+@pytest.fixture
+def barest_rivals():
+    """Return the smallest diagram of a story before which S1 has won, and in which S5 wins the same term."""
+    scopes = []
+    for bug in "variant-on many_votes", "variant-on commit_any_term":
+        session = board(f"{bug}; elect S1 with S2 S3")
+        past = session.count
+        play(session, "elect S5 with S3 S4")
+        scopes.append(scope_of(session, first=past, stops=(past, session.count)))
+    return select([*map(DiagramDraft, compared(*scopes))], 0, has_causes=False)[0]
+
+
+def test_the_first_of_two_leaders_is_never_left_out(barest_rivals):
+    assert [mark.lane for mark in barest_rivals.marks if mark.kind is Kind.WIN] == [1, 5]
+
+
+def test_in_a_comparison_a_voter_without_arrows_is_not_idle(barest_rivals):
+    assert all(2 not in arrow.lanes for arrow in barest_rivals.arrows)
+    assert 2 in barest_rivals.lanes
