@@ -71,9 +71,14 @@ class FrameDrawing(PanelDrawing):
                 number = scope.numbers[section - 1] if scope.numbers else str(section)
                 half = max(0.7 * font, self._sizes.words(number).w / 2 + 2)
                 x = (left + right) / 2
-                if scope.focus in self._places.xs and scope.section_of(scope.focus) == section:
+                focus = scope.focus
+                if (
+                    focus is not None
+                    and focus in self._places.xs
+                    and scope.section_of(focus) == section
+                ):
                     # The flag of the focus needs the room on the left of its line.
-                    beside = self._places.xs[scope.focus] + half + 0.4 * font
+                    beside = self._places.xs[focus] + half + 0.4 * font
                     x = max(x, min(beside, right - half))
                 box = Box.around(x, ruler.y + ruler.h / 2, half, 0.7 * font)
                 if number and not any(map(box.touches, taken)):
