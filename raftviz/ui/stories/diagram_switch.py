@@ -77,6 +77,7 @@ class DiagramSwitch(QWidget):
     def _show_diagrams(self) -> bool:
         """Show the diagrams together, or else one at a time. Return whether each of them is whole."""
         self._place(self.diagram)
+        self.diagram.show_only(None)
         self.diagram.show_scopes(self._scopes)
         if self._is_whole or len(self._scopes) == 1:
             return self._is_whole
@@ -85,13 +86,13 @@ class DiagramSwitch(QWidget):
 
     def _show_alone(self, side: int) -> bool:
         self._place(self.diagram, self._scopes[1 - side])
-        self.diagram.show_scopes([self._scopes[side]])
+        self.diagram.show_only(side)
         return self._is_whole
 
     @property
     def _is_whole(self) -> bool:
         sheet = self.diagram.sheet
-        return bool(sheet and sheet.panels and not sheet.is_cut and not self.diagram.scrolls)
+        return bool(sheet and sheet.is_whole and not self.diagram.scrolls)
 
     def _place(self, picture: QWidget, omitted: DiagramScope | None = None) -> None:
         """Place a picture above the buttons, and above the line about an ``omitted`` diagram."""

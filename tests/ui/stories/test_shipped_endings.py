@@ -2,12 +2,15 @@
 
 import re
 
+import attrs
 import pytest
 
+from raftviz.ui.stage.diagram.selection import DiagramDraft, select
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
 from tests.course import shipped_lessons
 from tests.random_runs import runs
+from tests.ui.stage.diagram.oracle import check_diagram
 from tests.ui.stories.shipped_endings import stories_of_lessons, stories_of_verdicts
 
 pytestmark = pytest.mark.slow
@@ -36,6 +39,26 @@ def saying(pattern, endings):
     ]
     assert found
     return found
+
+
+def test_the_diagrams_of_a_verdict_truly_differ_where_the_runs_part(endings):
+    for name, pair in endings.items():
+        if ", step " not in name:
+            yours, rafts = select([DiagramDraft(side.titled_scope) for side in pair], 0)
+            assert at_focus(yours) != at_focus(rafts), name
+            check_diagram(only_focus(yours))
+            check_diagram(only_focus(rafts))
+
+
+def only_focus(diagram):
+    marks = [it for it in diagram.marks if it.number == diagram.scope.focus]
+    return attrs.evolve(
+        diagram, marks=marks, arrows=[it for it in diagram.arrows if it.fate != "unsent"]
+    )
+
+
+def at_focus(diagram):
+    return [(it.words, it.tile) for it in only_focus(diagram).marks], bool(diagram.scope.unsent)
 
 
 def test_each_seat_has_a_passenger(endings):

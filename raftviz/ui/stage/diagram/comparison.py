@@ -14,8 +14,9 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
+from raftviz.ui.stage.diagram.contrast import outgoing
 from raftviz.ui.stage.diagram.exchanges import RESPONSES
-from raftviz.ui.stage.diagram.marks import MarkMaker
+from raftviz.ui.stage.diagram.marks import MarkMaker, is_refused_action
 from raftviz.ui.stage.diagram.model import DiagramScope
 
 PARTING = "the runs part"
@@ -41,6 +42,7 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
 
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
         record, other = scope.end.branch[focus], other_end.branch[focus]
+        is_same_event = other.part == record.part or is_refused_action(record)
         return attrs.evolve(
             scope,
             focus=focus,
@@ -48,7 +50,7 @@ def compared(yours: DiagramScope, rafts: DiagramScope) -> tuple[DiagramScope, Di
             causes=scope.causes | causes | tickets,
             rivals=causes & {found.earlier for found in rivals},
             shows_disks=scope.shows_disks or shows_disks,
-            instead=tuple(changes_of(other)) if other.part == record.part else None,
+            instead=tuple(changes_of(other)) if is_same_event else None,
             other_end=other_end,
             unsent=_unsent(record, other),
             quiet_from=scope.stops[last] if last < len(scope.stops) else NEVER,
@@ -61,7 +63,7 @@ def first_difference(yours: DiagramScope, rafts: DiagramScope) -> int | None:
     """Return the first event in which a server changes, saves or sends something else than in the other run."""
     one, other = yours.end.branch, rafts.end.branch
     for number in range(min(one.fork, other.fork), min(yours.end.count, rafts.end.count)):
-        if any(view(one[number]) != view(other[number]) for view in (_state, _saving, _messages)):
+        if any(view(one[number]) != view(other[number]) for view in (_state, _saving, outgoing)):
             return number
     return None
 
@@ -83,17 +85,9 @@ def _saving(record: Record) -> object:
     return saved, any(write.messages for write in writes)
 
 
-def _messages(record: Record) -> list[tuple[int, object]]:
-    """Return what a server has sent in an event, or will send after a write."""
-    if not isinstance(host := record.after, Host):
-        return []
-    waiting = (pair for write in host.disk.writes for pair in write.messages)
-    return [*((flight.target, flight.message) for flight in record.flights), *waiting]
-
-
 def _unsent(record: Record, other: Record) -> tuple[Flight, ...]:
     """Return the responses of the ``other`` run whose receivers get nothing in this run."""
-    answered = {target for target, _ in _messages(record)}
+    answered = {target for target, _ in outgoing(record)}
     responses = (
         flight
         for flight in other.flights

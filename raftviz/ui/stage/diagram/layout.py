@@ -65,15 +65,30 @@ class DiagramSheet:
         """Whether the sheet shows only the end of what was asked for."""
         return any(panel.places.diagram.is_cut for panel in self.panels)
 
+    @property
+    def is_whole(self) -> bool:
+        """Whether the sheet is wide enough for its diagrams from their start."""
+        return bool(self.panels) and not self.is_cut
+
 
 def lay_out(
-    drafts: Sequence[DiagramDraft], width: float, height: float, sizes: DiagramSizes
+    drafts: Sequence[DiagramDraft],
+    width: float,
+    height: float,
+    sizes: DiagramSizes,
+    only: int | None = None,
 ) -> DiagramSheet:
-    """Return the fullest diagrams in which no label covers another one. A very narrow sheet has no panels."""
+    """Return the fullest diagrams in which no label covers another one. A very narrow sheet has no panels.
+
+    A sheet with ``only`` one of two diagrams leaves out the same exchanges as the sheet of the other one.
+    """
     tried: list[list[Diagram]] = []
     for diagrams in _ever_smaller(drafts):
-        if diagrams not in tried and (sheet := _sheet(diagrams, width, height, sizes)):
-            return sheet
+        if diagrams not in tried:
+            groups = [diagrams] if only is None else [[diagram] for diagram in diagrams]
+            sheets = [*filter(None, (_sheet(group, width, height, sizes) for group in groups))]
+            if len(sheets) == len(groups):
+                return sheets[only or 0]
         tried.append(diagrams)
     return DiagramSheet((), (), range(0), width, height, sizes)
 

@@ -19,9 +19,10 @@ from raftviz.core.explain.wordings.change_words import (
 )
 from raftviz.core.explain.wordings.count_text import saving_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, harmful
-from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.log import Entry
@@ -30,6 +31,7 @@ from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
+from raftviz.ui.stage.diagram.contrast import contrast
 from raftviz.ui.stage.diagram.model import CLIENTS, DiagramScope, EventMark
 from raftviz.ui.stage.diagram.visibility import shown_kinds
 
@@ -70,6 +72,9 @@ class MarkMaker:
     def mark(self, number: int, changes: Sequence[Change]) -> EventMark | None:
         """Return the mark of an event, or None if it needs none."""
         scope, record = self._scope, self._end.branch[number]
+        if number == scope.focus and scope.instead and is_refused_action(record):
+            lane, words = scope.instead[0].record.part, self._missing_label(record, ())
+            return EventMark(number, lane, Kind.DETAIL, 0, words) if lane > 0 else None
         if record.part <= 0:
             return self._ticket(number) if Kind.RESPONSE in self._shown else None
         is_key, harmed_at = (
@@ -83,7 +88,7 @@ class MarkMaker:
         ]
         told = [change for change in shown if self._is_marked(change)]
         others = [change for change in shown if change.kind in LABELS and change.kind not in SAVES]
-        missing = ""
+        missing = value = ""
         if number == scope.focus and scope.instead is not None:
             same = {(change.kind, change.value, change.entries) for change in scope.instead}
             differing = [
@@ -91,14 +96,12 @@ class MarkMaker:
             ]
             told += [change for change in differing[:1] if change not in told]
             missing = "" if differing else self._missing_label(record, changes)
-        if (
-            not told
-            and missing in ("", UNSAVED_LABEL)
-            and (is_key or harmed_at < NEVER or number in scope.causes)
-        ):
+            if not missing and all(map(self._has_lookalike, differing)):
+                value = self._differing_value(number)
+        if not told and not missing and (is_key or harmed_at < NEVER or number in scope.causes):
             told = others[:1]
         words = ", ".join(
-            dict.fromkeys(filter(None, (*map(self._label, told[:_MOST_LABELS]), missing)))
+            dict.fromkeys(filter(None, (*map(self._label, told[:_MOST_LABELS]), missing, value)))
         )
         if not told:
             has_dot = is_key or (harmed_at < NEVER and not self.torn)
@@ -121,7 +124,7 @@ class MarkMaker:
         )
 
     def _missing_label(self, record: Record, changes: Sequence[Change]) -> str:
-        """Say what a server has not done at the focus, unlike in the other run or before it responds."""
+        """Say what a server has not done at the focus, unlike in the other run."""
         theirs = {change.kind for change in self._scope.instead or ()} & self._shown
         own = {
             Kind.COMMIT if it.kind is Kind.KNOWN_COMMIT and Kind.COMMIT in theirs else it.kind
@@ -129,9 +132,29 @@ class MarkMaker:
         }
         if Kind.DELETION in theirs - own and (index := _replaced_index(record)):
             return f"replaces #{index}"
-        if missing := (theirs - own) & MISSING_LABELS.keys():
-            return MISSING_LABELS[min(missing)]
-        host = record.after
+        missing = (theirs - own) & MISSING_LABELS.keys()
+        return MISSING_LABELS[min(missing)] if missing else ""
+
+    def _has_lookalike(self, change: Change) -> bool:
+        """Return whether a change in the other run would get the same words and the same tile."""
+        return any(
+            other.kind is change.kind
+            and self._label(other) == self._label(change)
+            and (
+                change.kind not in _TILES
+                or [*map(entry_label, other.entries)] == [*map(entry_label, change.entries)]
+            )
+            for other in self._scope.instead or ()
+        )
+
+    def _differing_value(self, number: int) -> str:
+        """Say how the focus differs from the other run, if both have the same mark."""
+        secrecy, other = self._end.secrecy, self._scope.other_end
+        is_secret = secrecy.hides_conclusions or secrecy.hides_cards or hides_rules(self._end)
+        is_taught = secrecy.shows_terms and secrecy.shows_commits and secrecy.shows_saving
+        if other and is_taught and not is_secret and (words := contrast(number, self._end, other)):
+            return words
+        host = self._end.branch[number].after
         is_unsaved = isinstance(host, Host) and host.server.persistent != host.disk.durable
         return (
             UNSAVED_LABEL if is_unsaved and self._scope.shows_disks and self._shown >= SAVES else ""
@@ -214,6 +237,11 @@ def _replaced_index(record: Record) -> int:
     old, new = record.before.server.log, record.after.server.log
     entries = old.slice(new.snapshot_index + 1, new.last_index)
     return next((entry.index for entry in entries if new.term_at(entry.index) != entry.term), 0)
+
+
+def is_refused_action(record: Record) -> bool:
+    """Return whether an event is an action that was impossible."""
+    return isinstance(record.event, Acted) and bool(record.event.note)
 
 
 def is_timeout(change: Change) -> bool:

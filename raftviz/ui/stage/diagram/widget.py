@@ -27,7 +27,7 @@ from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
 from raftviz.ui.stage.diagram.model import DiagramScope
 from raftviz.ui.stage.diagram.selection import DiagramDraft
 from raftviz.ui.stage.diagram.sizes import FONT_PX, DiagramSizes
-from raftviz.ui.stage.diagram.words import explained_event, item_name, item_reason
+from raftviz.ui.stage.diagram.words import item_name, item_reason
 
 CLICK_HINT = "Click an arrow or a mark to see why it happened."
 KEY_HINT = "Press Down and Up to go through the events."
@@ -50,8 +50,6 @@ class DiagramView(QWidget):
 
     section_pointed = Signal(int)
     """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
-    event_selected = Signal(int)
-    """Emitted with the number of the event whose mark or arrow the user has selected."""
 
     def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
         super().__init__()
@@ -60,6 +58,7 @@ class DiagramView(QWidget):
         """What the user can do if the diagram has no events."""
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
+        self._only: int | None = None
         self._sheet: DiagramSheet | None = None
         self._laid_out_for: object = None
         self._selected_key: object = None
@@ -85,6 +84,12 @@ class DiagramView(QWidget):
             self._bar.hide()
             self.select(None)
         self.update()
+
+    def show_only(self, side: int | None) -> None:
+        """Show only one of two diagrams, or both for None."""
+        if side != self._only:
+            self._only, self._sheet = side, None
+            self.select(None)
 
     def mark_section(self, number: int) -> None:
         """Tint the column of the sentence with this number, or none for 0."""
@@ -123,7 +128,7 @@ class DiagramView(QWidget):
         sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
         excess = 0
         for width in (self.width(), self.width() - bar_width):
-            self._sheet = lay_out(self._drafts, width, height, sizes)
+            self._sheet = lay_out(self._drafts, width, height, sizes, self._only)
             if (excess := round(_lanes_end(self._sheet) - height)) <= 0:
                 break
         self._bar.setGeometry(self.width() - bar_width, 0, bar_width, int(height))
@@ -156,7 +161,6 @@ class DiagramView(QWidget):
             least = ceil(box.y + box.h - self._row_top)
             self._bar.setValue(min(max(self._bar.value(), least), int(box.y)))
             say_selected(self, target.key)
-            self.event_selected.emit(explained_event(target.item, target.now))
 
     def _point_at(self, section: int) -> None:
         if not section and (selected := self.selected):

@@ -121,8 +121,10 @@ def _sheets(endings: tuple[RunEnding, ...]) -> list[DiagramSheet]:
     drafts = [DiagramDraft(side.titled_scope) for side in endings]
     room = _SHEET_WIDTH, _SHEET_HEIGHT, DiagramSizes(QtTypeface(QFont().family()))
     together = lay_out(drafts, *room)
-    return [together] if _is_whole(together) else [lay_out([draft], *room) for draft in drafts]
+    if _is_whole(together):
+        return [together]
+    return [lay_out(drafts, *room, only=side) for side in range(len(drafts))]
 
 
 def _is_whole(sheet: DiagramSheet) -> bool:
-    return bool(sheet.panels) and not sheet.is_cut and sheet.height <= _SHEET_HEIGHT
+    return sheet.is_whole and sheet.height <= _SHEET_HEIGHT

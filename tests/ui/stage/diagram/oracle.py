@@ -156,8 +156,34 @@ def _facts(record):
     }
 
 
+def _is_true_value(words, record):
+    server, writes = record.after.server, record.after.disk.writes
+    log, started = server.log, sum(it not in record.before.disk.writes for it in writes)
+    sent = [(it.target, it.message) for it in record.flights]
+    sent += [pair for write in writes for pair in write.messages]
+    if found := re.fullmatch(r"sends (\w+) (\d+)", words):
+        field = re.sub(r"([A-Z])", r"_\1", found[1]).lower()
+        return any(getattr(message, field, None) == int(found[2]) for _, message in sent)
+    if found := re.fullmatch(r"(seat \d+|[a-z]): (\w+)", words):
+        return str(server.replica.values.get(found[1], "empty")) == found[2]
+    return words in (
+        f"has term {server.current_term}",
+        f"#{log.last_index} has term {log.last_term}",
+        *(f"session {it.command.session}" for it in [*log][-1:] if it.command),
+        f"compacted up to #{log.snapshot_index}",
+        f"applied up to #{server.last_applied}",
+        ("does not save", "begins to save", f"saves in {started} parts")[min(started, 2)],
+        "sends to " + ", ".join(sorted({f"S{target}" for target, _ in sent if target > 0})),
+    )
+
+
 def _check_mark(mark, end):
     record = end.branch[mark.number]
+    if mark.lane and not record.part:
+        assert record.event.note, mark
+        assert mark.lane == record.event.act.target, mark
+        assert mark.kind.name == "DETAIL", mark
+        return
     assert mark.lane == max(record.part, 0), mark
     if not mark.lane:
         assert isinstance(record.event.flight.message, raft.ClientResponse), mark
@@ -165,8 +191,8 @@ def _check_mark(mark, end):
         return
     facts = _facts(record)
     assert mark.kind.name not in facts or facts[mark.kind.name][1], mark
-    for words in filter(None, mark.words.partition(" with ")[0].split(", ")):
-        assert any(
+    for words in filter(None, re.split(r", (?!S\d)", mark.words.partition(" with ")[0])):
+        assert _is_true_value(words, record) or any(
             is_true and re.fullmatch(pattern, words) for pattern, is_true in facts.values()
         ), mark
     log = (record.before if mark.kind.name == "DELETION" else record.after).server.log
