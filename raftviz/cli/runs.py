@@ -212,14 +212,17 @@ def play_scenario(
     if variants:
         on = _with_variants(settings.variants, variants)
         settings = attrs.evolve(settings, variants=on)
-    if settings != read.settings:
-        # With other settings, the events differ from the checksums in the file.
+    is_changed = settings != read.settings
+    if is_changed:
+        # With other settings, the events differ from the checksums and the captions in the file.
         kept = tuple(p for p in read.statements if not isinstance(p.statement, Trace))
         read = attrs.evolve(read, settings=settings, statements=kept)
     player = ScenarioRunner(read)
     checker = Checker(player.history)
     player.watch(checker)
     player.play()
+    if is_changed:
+        player.captions.clear()
     return player, checker
 
 

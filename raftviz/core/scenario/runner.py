@@ -89,6 +89,8 @@ class ScenarioRunner:
         """The previous statement if it was an ``at`` statement. Otherwise None."""
         self.bookmarks: dict[str, Moment] = {} if bookmarks is None else bookmarks
         self.bookmark_notes: dict[str, str] = {}
+        self.captions: list[tuple[Moment, str]] = []
+        """The positions and the notes of the ``bookmark caption`` lines."""
         self.failures: list[Failure] = []
         self.notes: list[IneffectiveAction] = []
         self.warnings = [*scenario.warnings]
@@ -214,8 +216,11 @@ class ScenarioRunner:
                     if previous_at is None
                     else _count_at(world.branch, previous_at)
                 )
-                self.bookmark_notes[name] = note
-                self.bookmarks[name] = Moment(self.history, world.branch, count, world.time_us)
+                moment = Moment(self.history, world.branch, count, world.time_us)
+                if name:
+                    self.bookmarks[name], self.bookmark_notes[name] = moment, note
+                elif note:
+                    self.captions.append((moment, note))
             case syntax_tree.OpenBranch():
                 self._open(statement, placed)
             case syntax_tree.Trace():

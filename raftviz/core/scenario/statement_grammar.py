@@ -218,9 +218,11 @@ def _look(draft: ScenarioDraft, line: TokenStream) -> None:
 # Branches and bookmarks
 
 
-@syntax('bookmark "NAME"', 'bookmark "before healing"')
+@syntax('bookmark "NAME"   (or bookmark caption)', 'bookmark "before healing"')
 def _bookmark(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
-    """Add a bookmark at the current time."""
+    """Add a bookmark at the current time. With “caption”, only its note is shown, below the picture."""
+    if line.accept("caption"):
+        return syntax_tree.BookmarkStatement("")
     return syntax_tree.BookmarkStatement(_new_name(line, "bookmark", draft.bookmarks))
 
 

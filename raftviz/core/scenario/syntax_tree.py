@@ -65,7 +65,7 @@ class Expect:
 
 @attrs.frozen
 class BookmarkStatement:
-    """Add a bookmark at the current position, with an optional note."""
+    """Add a bookmark at the current position, with an optional note. Without a name, the note is a caption."""
 
     name: str
     note: str = ""

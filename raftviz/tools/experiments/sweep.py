@@ -83,6 +83,7 @@ class _StudyRunner(ScenarioRunner):
             return
         try:
             yield from super()._play(placed)
+            self.captions.clear()  # They describe the run with the settings of the file.
         except (ScriptError, ActionError) as error:
             self._limit()
             if isinstance(placed.statement, syntax_tree.OpenBranch):
