@@ -53,6 +53,16 @@ def test_the_note_waits_for_a_coming_election():
     assert not waiting.waiting_note(moment)
 
 
+@pytest.mark.parametrize("unrest", ["cut S1 -> S2", "timeout S2", "requests every 20ms"])
+def test_a_lost_response_is_told_while_the_servers_are_still_busy(unrest):
+    session = after(BOOK, each_ms=0)
+    while all(flight.target > 0 for flight in session.moment.state.flights.values()):
+        session.step()
+    play(session, f"drop ClientResponse S1 -> *; {unrest}").advance_to(session.time_us + ms(20))
+    words = {"clients": session.moment.naming.name(-1), "wait": "waits", "server": "S1"}
+    assert waiting.waiting_note(session.moment) == waiting.RESPONSE_LOST.format(**words)
+
+
 def test_a_shared_reason_is_said_once():
     moment = after(f"partition S1; {BOOK}; request book Bob to S1 wait").moment
     assert waiting.waiting_note(moment).count("S1") == 1

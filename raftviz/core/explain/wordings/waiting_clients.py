@@ -1,7 +1,10 @@
 """Say why clients get no response at the servers where they wait (§8)."""
 
+from collections.abc import Iterable
+
 from raftviz.core.explain.findings.receipts import is_rejected
 from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import PAUSED, Host
 from raftviz.core.sim.links.network import HeldFlight
@@ -19,29 +22,41 @@ CUT_OFF = "{clients} {wait} at {server}, which reaches too few servers."
 DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
 HELD = "{clients} {wait} at {server}, because a message is held."
 LOST = "{clients} {wait} at {server}, because a request or its response was lost."
+RESPONSE_LOST = "{clients} {wait}, because the response from {server} was lost."
 OVERDUE = "{clients} {wait} at {server}, which has not responded yet."
 
 _MOST_NAMES = 4
 """A sentence counts the clients if it would have to name more than this number."""
 
+_SEARCHED_ENTRIES, _SEARCHED_EVENTS = 50, 500
+"""A lost response is searched only this far after its request, because each frame asks for it."""
+
 
 def waiting_note(moment: Moment) -> str:
-    """If the servers have done all that they can, say why clients still wait. Otherwise return an empty text."""
+    """Say why clients still wait, if the servers can do no more for them. Otherwise return an empty text."""
     clients = [client for client in moment.state.clients.values() if client.operation]
-    if not clients or any(client.retries for client in clients):
+    if all(client.retries for client in clients):
         return ""
-    is_settled = all(_is_settled(moment, host) for host in moment.state.hosts.values())
-    return waiting_reasons(moment) if is_settled else ""
+    is_settled = not any(client.retries for client in clients) and all(
+        _is_settled(moment, host) for host in moment.state.hosts.values()
+    )
+    if not is_settled:
+        clients = [client for client in clients if why_waiting(moment, client) == RESPONSE_LOST]
+    return _reasons_of(moment, clients)
 
 
 def waiting_reasons(moment: Moment) -> str:
     """In free play, return one sentence for all clients that wait at the same server for the same reason."""
+    return _reasons_of(moment, moment.state.clients.values())
+
+
+def _reasons_of(moment: Moment, clients: Iterable[Client]) -> str:
     secrecy = moment.secrecy
     if not moment.is_free_play or secrecy.hides_cluster or not secrecy.shows_outlook:
         return ""
     name = moment.naming.name
     groups: dict[tuple[str, int], list[str]] = {}
-    for client in moment.state.clients.values():
+    for client in clients:
         if client.operation and (reason := why_waiting(moment, client)):
             groups.setdefault((reason, client.operation.asked), []).append(name(client.id))
     return " ".join(
@@ -77,8 +92,11 @@ def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
     """Return why a running server sends no response."""
     server, command, history = host.server, operation.command, moment.history
     sent = moment.branch.last_change(command.client, moment.count) or 0
+    before = history.host_at(moment.branch, host.id, sent).server
+    if _has_applied(before, server, operation) and _is_response_lost(moment, operation, sent):
+        return RESPONSE_LOST
     leads = isinstance(server.role, Leader)
-    if not leads and isinstance(history.host_at(moment.branch, host.id, sent).server.role, Leader):
+    if not leads and isinstance(before.role, Leader):
         return DEPOSED
     if leads and not _reaches_quorum(moment, server, Counted.COPIES):
         return CUT_OFF
@@ -89,6 +107,22 @@ def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
         return LOST
     is_overdue = moment.time_us - moment.branch[sent].time_us > history.settings.client_timeout_us
     return OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
+
+
+def _has_applied(before: Server, server: Server, operation: Operation) -> bool:
+    """Return whether a server has applied a command of the operation's client since an earlier state."""
+    last = min(server.last_applied, before.last_applied + _SEARCHED_ENTRIES)
+    entries = server.log.slice(before.last_applied + 1, last)
+    client = operation.command.client
+    return any(entry.command and entry.command.client == client for entry in entries)
+
+
+def _is_response_lost(moment: Moment, operation: Operation, sent: int) -> bool:
+    """Return whether a message from the asked server to the client was lost after the event ``sent``."""
+    link = operation.asked, operation.command.client
+    records = moment.branch.records(sent, min(moment.count, sent + _SEARCHED_EVENTS))
+    lost = (record.event.flight for record in records if isinstance(record.event, Lost))
+    return any((flight.source, flight.target) == link for flight in lost)
 
 
 def _is_settled(moment: Moment, host: Host) -> bool:
