@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Set
 import attrs
 
 from raftviz.core.compare.event_differences import Side
+from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.compare.state_differences import (
     ENTRY,
     RULES,
@@ -190,9 +191,14 @@ def _leaders(moment: Moment) -> Text:
         for host in hosts_at(moment).values()
         if host.is_up and isinstance(host.server.role, Leader)
     ]
+    working = [server.id for server in leaders]
+    if moment.secrecy.shows_outlook and not moment.history.is_recording:
+        working = WorkingLeaders(moment.history, moment.state).servers
     leading = (
         say(
-            "{server} is the leader[ of <term> {term}]",
+            "{server} is the leader[ of <term> {term}]"
+            if server.id in working
+            else "{server} leads[ <term> {term}] without a majority",
             server=moment.naming.name(server.id),
             term=server.current_term,
         )

@@ -184,13 +184,16 @@ class CompareView(QWidget):
     def show_moment(self, beside: LinkedCursors, picked: Picked | None) -> None:
         """Update both sides after an event or after a jump to another time."""
         times = beside.move_times
-        has_notes = bool(times) or any(cursor.branch.label.note for cursor in beside.cursors)
+        has_notes = bool(times) or any(
+            cursor.branch.label.note or cursor.narration.notes(cursor.moment)
+            for cursor in beside.cursors
+        )
         for kind, pane in self.panes.items():
             cursor = beside.cursor(kind)
             label = cursor.branch.label
             pane.show_name(branch_title(cursor.history, cursor.branch), label.color)
             is_secret = cursor.moment.secrecy.awaits_prediction
-            note = _move_note(cursor, times) if times else label.note
+            note = _move_note(cursor, times) if times else _story_note(cursor)
             pane.show_note("" if is_secret else note, has_line=has_notes)
             pane.show_moment(cursor)
         self.show_selection(beside, picked)
@@ -265,7 +268,7 @@ class CompareView(QWidget):
             return ""
         titles = [branch_title(moment.history, moment.branch) for moment in moments]
         text = leaderless_text(zip(titles, self._leaderless, strict=True), start_us, end_us)
-        return f" Time without a leader since then: {text}."
+        return f" Time without a working leader since then: {text}."
 
     def _show_violation(self, beside: LinkedCursors, sides: Sides) -> None:
         """Explain the violated property. In a recording, also announce the next violation."""
@@ -332,6 +335,12 @@ class CompareView(QWidget):
         self.differences.set_theme(theme)
         if self._beside is not None:
             self.show_moment(self._beside, None)
+
+
+def _story_note(cursor: HistoryCursor) -> str:
+    """Return the scenario's sentence about the displayed time, or else the note of the branch."""
+    note = cursor.narration.latest_note(cursor.moment)
+    return note.mark.note if note else cursor.branch.label.note
 
 
 def _move_note(cursor: HistoryCursor, times: list[int]) -> str:

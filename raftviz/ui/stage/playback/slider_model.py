@@ -90,7 +90,7 @@ class TermSpan:
 
 
 class TermIndex(BranchIndex):
-    """Divides a branch by the term of the newest running leader, or without one by the highest term."""
+    """Divides a branch by the term of the newest leader while it leads, and otherwise by the highest term."""
 
     def __init__(self, history: History, branch: Branch, parent: "TermIndex | None") -> None:
         super().__init__(branch, parent)
@@ -111,7 +111,12 @@ class TermIndex(BranchIndex):
             self._add_span(number + 1)
 
     def _add_span(self, count: int) -> None:
-        leads, term, has_candidate = best = max(self._ranks.values(), default=(False, 0, False))
+        ranks = self._ranks.values()
+        best = max(ranks, default=(False, 0, False))
+        newest = max(ranks, key=itemgetter(1, 2), default=best)
+        if best[1] < newest[1] and any(best[1] < led <= newest[1] for led in self._led_terms):
+            best = newest  # A leader stays replaced, even after its successor has crashed.
+        leads, term, has_candidate = best
         leaders = tuple(server for server, rank in self._ranks.items() if leads and rank == best)
         had_leader = leads or term in self._led_terms
         span = TermSpan(count, term, leaders, had_leader, has_candidate and not had_leader)

@@ -54,6 +54,12 @@ def test_the_summary_begins_with_the_leaders() -> None:
     )
 
 
+def test_a_leader_without_a_majority_is_not_called_the_leader() -> None:
+    left, right = two_worlds()
+    do(right, "partition S1")
+    assert sentence(left, right).endswith("in “other”, S1 leads term 1 without a majority.")
+
+
 def test_with_equal_leaders_the_summary_counts_committed_entries() -> None:
     left, right = two_worlds()
     do(left, "request x=1")

@@ -102,6 +102,16 @@ def test_an_isolated_candidate_does_not_replace_the_leader(
     assert texts(slider)[-1] == "S2 leads term 2"
 
 
+def test_a_replaced_leader_does_not_return_when_its_successor_crashes(
+    shared_window: SharedWindow,
+) -> None:
+    session = Session.of_settings(Settings(seed=4))
+    session.advance_to(ms(300))
+    play(session, "partition S1 S2; timeout S3").advance_to(ms(400))
+    slider = shared_window.open(play(session, "crash S3")).window.play_bar.slider
+    assert texts(slider)[-2:] == ["S3 leads term 2", "term 2: leader gone"]
+
+
 def test_a_new_branch_has_only_its_own_terms(person: Person, slider: TimeSlider) -> None:
     person.window.controller.seek(ms(400))
     person.window.controller.dispatch(acts.Crash(3))
