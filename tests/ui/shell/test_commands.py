@@ -217,7 +217,7 @@ def edits(person: Person) -> Iterator[None]:
     yield
     two = frozenset({1, 2})
     session.checker.violations.append(
-        Violation(ELECTION_SAFETY, session.branch.number, 0, 0, "Two lead.", two, 1)
+        Violation(ELECTION_SAFETY, session.branch.number, 0, 0, "Two lead.", two, 0)
     )
     yield
 
