@@ -31,7 +31,6 @@ from raftviz.ui.stage.model.state import (
     stage_state,
     without_bug_badge,
 )
-from raftviz.ui.stage.moving_entries import MovingEntries
 from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.slide_outline import SlideOutline
@@ -78,7 +77,6 @@ class Stage(QWidget):
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
-        self.moving_entries = MovingEntries(self, self.canvas, self.logs)
         self.curtain = Curtain(self)
         self.canvas.pointer.card_at = self._card_at
         self.canvas.planner.move_bar_to(self)
@@ -215,8 +213,7 @@ class Stage(QWidget):
 
             self.diagram = StagedDiagramView(self._theme)
             self.diagram.setParent(self)
-            self.diagram.stackUnder(self.moving_entries)
-            self.moving_entries.stackUnder(self.diagram)
+            self.diagram.stackUnder(self.curtain)
         if self.diagram is None or self._moment is None:
             return
         self.diagram.setGeometry(self.rect())
@@ -237,7 +234,6 @@ class Stage(QWidget):
             self.logs.show_frame(
                 frame if state is frame.state else attrs.evolve(frame, state=state)
             )
-            self.moving_entries.show_frame(frame)
 
     def set_violations(self, violations: Iterable[Violation]) -> None:
         """Show the harm of these violations from the next ``show_moment`` on.
@@ -310,7 +306,7 @@ class Stage(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
-        self._theme = self.moving_entries.theme = theme
+        self._theme = theme
         self.canvas.set_theme(theme)
         self.logs.set_theme(theme)
         if self.diagram:
