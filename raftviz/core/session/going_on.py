@@ -33,6 +33,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Delivered, TimedOut, Woke
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import OF_CANDIDATE, Mishap
 from raftviz.core.sim.quorum_counts import Counted, known_responses
 from raftviz.core.sim.whiteboard import has_held_write
@@ -41,6 +42,7 @@ from raftviz.raft.reasons import BACK_OFF
 from raftviz.raft.server import Candidate, Leader, Server
 
 QUIET = "Nothing more happens until you act."
+ONLY_ROUTINE = "Only routine messages follow until you act."
 NO_TIMEOUT = "Heartbeats still arrive, so no server times out. Nothing more happens."
 NO_ELECTION = "No server starts an election, so nothing more happens."
 RECORDING_ENDS = "The recording ends here."
@@ -98,6 +100,12 @@ def _awaits_move(session: Session) -> bool:
 
 
 # With the clock
+
+
+def quiet_sentence(moment: Moment) -> str:
+    """Say that no news follows, without contradicting the messages that are still on their way."""
+    flights = moment.state.flights.values()
+    return QUIET if all(isinstance(flight, HeldFlight) for flight in flights) else ONLY_ROUTINE
 
 
 def _standstill_with_clock(session: Session) -> str:

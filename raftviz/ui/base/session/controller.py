@@ -23,7 +23,7 @@ from raftviz.core.offers.offer import Offer
 from raftviz.core.properties.properties import harmful
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.edits import dispatch_together
-from raftviz.core.session.going_on import QUIET
+from raftviz.core.session.going_on import quiet_sentence
 from raftviz.core.session.moves import last_move
 from raftviz.core.session.refusal import refusal_of
 from raftviz.core.session.selection import Picked, PickedCommit, PickedEntry, PickedServer
@@ -362,7 +362,8 @@ class SessionController(SessionSelector):
         self.travel(partial(cursor.step_whole, back=back))
         if not back and self.session.cursor == before and self.session.is_quiet:
             self._explained.note_quiet()
-            self.show_status(f"{QUIET} To run the clock anyway, click “Play”.")
+            quiet = quiet_sentence(self.session.moment)
+            self.show_status(f"{quiet} To run the clock anyway, click “Play”.")
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.event_search import ImportantEventSearch, applies, changes_role, commits
-from raftviz.core.session.going_on import QUIET
+from raftviz.core.session.going_on import ONLY_ROUTINE, QUIET
 from raftviz.core.session.history_cursor import SimultaneousEvents
 from raftviz.core.session.session import Session
 from raftviz.core.sim.events import Acted
@@ -105,8 +105,17 @@ class TestSteps:
 
     def test_a_step_in_a_quiet_cluster_says_why_it_stays(self, person: Person) -> None:
         person.window.controller.travel(lambda: person.session.advance_to(ms(2000)))
+        while person.state.flights:
+            person.session.step()
         person.press("Right")
         assert QUIET in person.status
+
+    def test_the_last_step_does_not_deny_the_messages_in_flight(self, person: Person) -> None:
+        person.session.advance_to(ms(2000))
+        while not person.state.flights:
+            person.session.step()
+        person.press("Right")
+        assert ONLY_ROUTINE in person.status
 
 
 class TestGoTo:
