@@ -135,6 +135,7 @@ def _joins(news: _News, following: _News, moment: Moment, violating: Collection[
     if (
         moment.history.own_rules
         or _is_by_user(record)
+        or _is_by_user(following.record)
         or _is_parted(number, following.number, violating)
     ):
         return False
