@@ -104,6 +104,8 @@ def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
     records = (end.branch[number] for number in wave.numbers)
     parts = {record.part for record in records if not isinstance(record.event, Lost)}
     point = _told_wave(wave, explained, parts, violations)
+    if point.subject.is_outlined and blamed_event(explained) is None:
+        point = attrs.evolve(point, subject=replace(point.subject, wave=wave.numbers))
     has_several = sum(part > 0 for part in parts) > 1
     return attrs.evolve(point, has_several_actors=has_several, wave=wave)
 

@@ -38,6 +38,8 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """Whether the actors and entries have the dark outline. The stage keeps them in view even without it."""
     named_indexes: frozenset[int] | None = None
     """In free play, the indexes that the sentence names. Entries at other indexes have no outline."""
+    wave: tuple[int, ...] = ()
+    """The events of the wave that has just happened. Its actors' cards are outlined, and other messages are faint."""
 
     def shown_at(self, moment: Moment) -> "SentenceSubject":
         """Return the subject for the picture of a moment. The outlines end when time passes after its event."""
@@ -50,12 +52,12 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
         if (argument := self.argument) and self.actors == (argument.witness,):
             shared = argument.groups[0].servers & argument.groups[-1].servers
             if len(shared) == 1:
-                return self
-        return replace(self, is_outlined=False)
+                return replace(self, wave=())
+        return replace(self, is_outlined=False, wave=())
 
     def without_outlines(self) -> "SentenceSubject":
         """Return the subject without the servers and entries that a picture would outline."""
-        return replace(self, actors=(), entries=(), copies=())
+        return replace(self, actors=(), entries=(), copies=(), wave=())
 
 
 NO_SUBJECT = SentenceSubject()

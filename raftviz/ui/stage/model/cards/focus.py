@@ -47,6 +47,8 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     named_indexes: frozenset[int] | None = None
     of_verdict: frozenset[StoredEntry] = frozenset()
     """The entries that the rule of a student's decision has compared."""
+    outlines_cards: bool = False
+    """Whether the cards of the ``servers`` have the dark outline."""
 
     def outlined_indexes(self, server: int, log: Log) -> set[int]:
         """Return the indexes that the sentence or a verdict outlines in the log of a server."""
@@ -116,6 +118,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         subject.is_outlined,
         subject.named_indexes,
         frozenset() if moment.secrecy.hides_marks else moment.staging.compared_at(moment.count),
+        outlines_cards=bool(subject.wave) and not moment.secrecy.hides_marks,
     )
 
 
