@@ -25,9 +25,11 @@ OUTLINE = 3
 
 
 def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
-    """Yield the outlines of the entries that the sentence names, and of those that a request compares."""
+    """Yield the outlines of the cards and entries that the sentence names, and of the entries that a request compares."""
     for at in grid.places.visible:
         server, log = table.rows[at].server, table.rows[at].body.log
+        if table.focus.outlines_cards and server in table.focus.servers:
+            yield card_outline(table, grid, at)
         indexes = table.focus.outlined_indexes(server, log)
         if (check := table.selected_check) and server in (check.leader, check.follower):
             indexes.add(check.index)
@@ -37,6 +39,11 @@ def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
         for entry in table.focus.deleted_by(server):
             if (server, entry.index, entry.term) in table.focus.of_verdict:
                 yield from user_marks(table, grid, [PickedEntry(server, entry.index, entry.term)])
+
+
+def card_outline(table: LogsTable, grid: LogGrid, at: int, look: OutlineLook = SUBJECT) -> Piece:
+    """Return the outline of the card at a place."""
+    return Piece(OutlineLook(look.ink, table.rows[at].head.is_crashed), grid.card(at))
 
 
 def differing(table: LogsTable, grid: LogGrid, others: Mapping[int, Log]) -> Iterator[PickedEntry]:
@@ -57,11 +64,11 @@ def user_marks(
     """Yield the outlines of what a lesson or a panel highlights, and of the selection."""
     for picked in (*highlighted, selected):
         if picked is not None and (box := box_of(picked, table, grid)):
-            look, box = SELECTION if picked == selected else SUBJECT, box.grown(OUTLINE, OUTLINE)
+            look = SELECTION if picked == selected else SUBJECT
             if isinstance(picked, PickedServer):
-                at = table.place_of(picked.id)
-                look, box = OutlineLook(look.ink, table.rows[at].head.is_crashed), grid.card(at)
-            yield Piece(look, box)
+                yield card_outline(table, grid, table.place_of(picked.id), look)
+            else:
+                yield Piece(look, box.grown(OUTLINE, OUTLINE))
         elif isinstance(picked, PickedMachine):  # The card has no room for it.
             yield from user_marks(table, grid, (), PickedServer(picked.server))
 
