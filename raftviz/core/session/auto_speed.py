@@ -1,8 +1,9 @@
-"""Auto speed: play notable events slowly, and other events fast.
+"""Auto speed: ease to a hold at each important wave, and play other events fast.
 
-Each notable event limits the speed for some time before and after the event. ``speed_at`` returns the
-highest speed that obeys all limits and changes smoothly. So playback is already slow when a notable
-event happens.
+Holds and messages limit the speed. ``speed_at`` returns the highest speed that obeys all limits and
+changes smoothly. So playback is already slow when it reaches a hold.
+
+Animations, slides, comparisons and recordings have no holds. They show each notable event in slow motion.
 
 The speed never changes what happens in the cluster. Speeds are in simulated µs per real second.
 """
@@ -11,8 +12,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 
+import attrs
 import msgspec
 
+from raftviz.core.session.holds import Hold, HoldFinder, Importance, hold_s, reading_s
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.own_commands import request_of
@@ -33,7 +36,7 @@ if TYPE_CHECKING:
     from raftviz.core.session.stretch import Stretch
 
 ELECTION_S = 3.25
-"""The number of real seconds in which playback shows an election."""
+"""The number of real seconds in which slow motion shows an election."""
 
 HEARTBEAT_S = 0.5
 """The minimum number of real seconds that pass during playback from one heartbeat to the next.
@@ -44,8 +47,14 @@ This limit only applies while messages are in flight.
 MESSAGE_S = 0.1
 """The minimum number of real seconds for which playback shows a message. This is six frames."""
 
-ENTRY_S = 1.05
-"""The minimum number of real seconds for which playback shows an entry or a snapshot on its way."""
+WATCHED_S = 1.05
+"""The minimum number of real seconds for which playback shows a message that people follow on its way."""
+
+PASSING_S = 0.3
+"""The same for a message that changes something, but leads to no hold."""
+
+HOLD_SLOWDOWN = 10
+"""How many times slower than heartbeats playback reaches and leaves a hold."""
 
 NOTABLE_SLOWDOWN = 5
 """How many times slower playback is during notable events, such as elections, than between them."""
@@ -78,6 +87,8 @@ _TABLE_S = 0.15
 _EVENTS_A_FRAME = 250
 """The maximum number of future events to read in each frame. Reading them takes about 10 ms."""
 
+_RECALLED_EVENTS = 1_000
+"""After a jump, this number of earlier events decides which of the next ones are repetitions."""
 
 _MOST_AHEAD = 5_000
 """The maximum number of events that one simulation predicts.
@@ -192,9 +203,11 @@ def speed_at(time_us: float, limits: Iterable[SpeedLimit]) -> float:
 class SpeedLimits:
     """Finds the events around the displayed time that must be played slowly, and limits the speed there."""
 
-    def __init__(self, cursor: "HistoryCursor") -> None:
+    def __init__(self, cursor: "HistoryCursor", *, with_holds: bool = False) -> None:
         settings: Settings = cursor.history.settings
-        self._cursor = cursor
+        self._cursor, self._with_holds = cursor, with_holds
+        self._finder: HoldFinder | None = None
+        self._importance = Importance()
         self._heartbeat_speed = settings.heartbeat_us / HEARTBEAT_S
         self.ahead_us = settings.heartbeat_us + settings.election_timeout_us[0]
         """How far to read ahead to find notable events, in simulated µs.
@@ -219,7 +232,33 @@ class SpeedLimits:
         # If no winner is known yet, an election limits the speed by the time that it has lasted so far.
         for start_us in self._elections.values():
             limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
-        return limits
+        speed = self._heartbeat_speed / HOLD_SLOWDOWN
+        return limits + [SpeedLimit(hold.time_us, hold.time_us, speed) for hold in self._holds]
+
+    @property
+    def has_holds(self) -> bool:
+        """Whether playback holds at important waves, instead of using slow motion."""
+        return self._with_holds and self._cursor.can_hold
+
+    @property
+    def _holds(self) -> list[Hold]:
+        return [*self._finder.holds, *self._cursor.extra_holds] if self._finder else []
+
+    def hold_after(self, position: Hold) -> Hold | None:
+        """Return the next hold among the events that ``around`` has read."""
+        return min((hold for hold in self._holds if hold > position), default=None)
+
+    def length_s(self, hold: Hold, words: int) -> float:
+        """Return how many real seconds a hold lasts if its headline has this number of words."""
+        limits, following = self.around(hold.time_us), self.hold_after(hold)
+        end_us = following.time_us if following else NEVER
+        time_us, flight_s = hold.time_us, 0.0
+        # Nothing is known about later holds, so do not count on more than a short flight to them.
+        end_us = min(end_us, time_us + 0.9 * (self._known_us - time_us))
+        while time_us < end_us and flight_s < reading_s(words):
+            time_us += speed_at(time_us, limits) * _STEP_S
+            flight_s += _STEP_S
+        return hold_s(words, flight_s)
 
     @property
     def valid_until_us(self) -> float:
@@ -229,11 +268,13 @@ class SpeedLimits:
     def _read_ahead(self, time_us: float) -> None:
         events = self._events
         if events is None or not (
-            events.are_current() and self._time_us <= time_us <= self._known_us
+            events.are_current()
+            and self._time_us <= time_us <= self._known_us
+            and self.has_holds == (self._finder is not None)
         ):
-            count = self._cursor.branch.count_at(time_us - self.ahead_us)
-            events = self._events = EventLookahead(self._cursor, count)
-            self._limits, self._elections, self._pre_votes = [], {}, {}
+            events = self._events = self._start_reading(time_us)
+        if self._finder:
+            self._finder.forget_before(time_us - self.ahead_us)
         self._time_us = time_us
         self._drop_past_limits(time_us)
         until_us = time_us + self.ahead_us
@@ -249,14 +290,54 @@ class SpeedLimits:
                 self._elections.clear()
                 self._add(SpeedLimit(record.time_us, record.time_us + REST_US, MOVE_SPEED))
                 continue
-            notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
-            notable = notable or bool((milestone := events.milestone) and milestone.is_own)
-            self._add_limits_of(record, notable=notable)
-            if type(record.event) is Delivered and self._is_watched(
-                record, record.event.flight, events
-            ):
-                sent_us, now = record.event.flight.sent_us, record.time_us
-                self._add(SpeedLimit(sent_us, now, (now - sent_us) / ENTRY_S))
+            if self._finder:
+                self._find_hold(record, events, self._finder)
+            else:
+                self._add_slow_motion(record, events)
+            self._show_sent_messages(record)
+
+    def _start_reading(self, time_us: float) -> EventLookahead:
+        branch, milestones = self._cursor.branch, self._cursor.milestones
+        count = branch.count_at(time_us - self.ahead_us)
+        self._limits, self._elections, self._pre_votes = [], {}, {}
+        self._finder, self._importance = HoldFinder() if self.has_holds else None, Importance()
+        if self._finder and milestones.is_near(branch, count):
+            for milestone in milestones.between(branch, count - _RECALLED_EVENTS, count):
+                self._importance.note(milestone, branch[milestone.number])
+        return EventLookahead(self._cursor, count)
+
+    def _find_hold(self, record: Record, events: EventLookahead, finder: HoldFinder) -> None:
+        cursor, milestone = self._cursor, events.milestone
+        is_important = milestone is not None and self._importance.note(milestone, record)
+        is_violation = (
+            cursor.is_violation(events.count - 1) and not cursor.spoilers.secrecy.hides_harm
+        )
+        if is_important or is_violation or finder.is_in_wave:
+            moment = attrs.evolve(
+                cursor.moment, branch=events.branch, count=events.count, time_us=record.time_us
+            )
+            if finder.note(moment, is_important=is_important, is_violation=is_violation):
+                self._show_arrival(record, WATCHED_S)
+        if milestone and not is_important:
+            self._show_arrival(record, PASSING_S)
+
+    def _add_slow_motion(self, record: Record, events: EventLookahead) -> None:
+        notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
+        if notable or ((milestone := events.milestone) and milestone.is_own):
+            now, speed = record.time_us, self._heartbeat_speed / NOTABLE_SLOWDOWN
+            before_s, after_s = NOTABLE_S
+            self._add(SpeedLimit(now - before_s * speed, now + after_s * speed, speed))
+        self._follow_election(record)
+        event = record.event
+        if type(event) is Delivered and self._is_watched(record, event.flight, events):
+            self._show_arrival(record, WATCHED_S)
+
+    def _show_arrival(self, record: Record, least_s: float) -> None:
+        """If an event delivers a message, let its flight take at least this number of real seconds."""
+        event, now = record.event, record.time_us
+        # A recording can lack the time of sending.
+        if type(event) is Delivered and (sent_us := event.flight.sent_us) < now:
+            self._add(SpeedLimit(sent_us, now, (now - sent_us) / least_s))
 
     def _is_watched(self, record: Record, flight: Flight, events: EventLookahead) -> bool:
         """Return whether people follow a delivered message with their eyes: a snapshot, or new entries.
@@ -264,8 +345,6 @@ class SpeedLimits:
         The commands that clients send regularly only matter if they repair a log.
         """
         message = flight.message
-        if flight.sent_us >= record.time_us:  # A recording can lack the time of sending.
-            return False
         if type(message) is InstallSnapshotRequest:
             return message.done or not message.offset
         if type(message) is not AppendEntriesRequest or not message.entries:
@@ -309,19 +388,14 @@ class SpeedLimits:
         elif limit.end_us > last.end_us:
             self._limits[-1] = SpeedLimit(last.start_us, limit.end_us, limit.speed)
 
-    def _add_limits_of(self, record: Record, *, notable: bool) -> None:
+    def _show_sent_messages(self, record: Record) -> None:
         now = record.time_us
-        if notable:
-            speed = self._heartbeat_speed / NOTABLE_SLOWDOWN
-            before_s, after_s = NOTABLE_S
-            self._add(SpeedLimit(now - before_s * speed, now + after_s * speed, speed))
         if record.flights and (
             flights := [due - now for f in record.flights if now < (due := f.due_us) < NEVER]
         ):
             self._add(SpeedLimit(now, now + max(flights), self._heartbeat_speed))
             if min(flights) < MESSAGE_S * self._heartbeat_speed:
                 self._add(SpeedLimit(now, now + min(flights), min(flights) / MESSAGE_S))
-        self._follow_election(record)
 
     def _follow_election(self, record: Record) -> None:
         """If a candidate wins an election in this event, add a speed limit for the whole election.
@@ -363,7 +437,7 @@ def average_speed(speed_limits: Iterable[SpeedLimits], time_us: float, wall_s: f
 def frame_times(
     cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
 ) -> Iterator[float]:
-    """Yield the simulated time of each frame, if the events of a branch are played with *Auto* speed."""
+    """Yield the simulated time of each frame, if the events of a branch are played without holds."""
     limits = (SpeedLimits(cursor),)
     time_us = start_us
     while time_us < end_us:

@@ -10,7 +10,7 @@ from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 
 HOLD_S = 2.0
-"""During playback, the sentence stays for this number of seconds, unless a heavier milestone happens."""
+"""During playback without holds, the sentence stays for this number of seconds, unless a heavier milestone happens."""
 
 
 class HeldEvent:
@@ -46,7 +46,9 @@ class HeldEvent:
             and not session.is_on_whiteboard
             and not (session.is_on_event and self._read < count)
         ):
-            if self._read < count:
+            if session.plays_with_holds and session.tells_waves:
+                self._waiting = []  # The sentence stays until playback steps onto the next hold.
+            elif self._read < count:
                 self._waiting += session.milestones.told_between(branch, self._read, count)
             self._tell_next(session, now_s)
         else:

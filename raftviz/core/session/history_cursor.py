@@ -6,7 +6,7 @@ along the events that already exist. One history can have several cursors.
 
 import itertools
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import lru_cache, partial
 
 import attrs
@@ -14,6 +14,7 @@ import attrs
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimulator
+from raftviz.core.session.holds import Hold
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.news import (
@@ -145,6 +146,18 @@ class HistoryCursor(BranchSimulator):
     def tells_waves(self) -> bool:
         """Whether a step shows a whole wave."""
         return self.tells_news
+
+    @property
+    def can_hold(self) -> bool:
+        """Whether *Auto* speed holds at important waves. A slide has the teacher's stops instead."""
+        if self.is_recording or self.spoilers.secrecy.hides_cluster:
+            return False
+        return not self.spoilers.is_slide or self.tells_waves
+
+    @property
+    def extra_holds(self) -> Sequence[Hold]:
+        """The positions on this branch at which playback holds even without an important wave."""
+        return ()
 
     def wave_of(self, moment: Moment) -> Wave | None:
         """Return the wave of the last event before a moment, as far as it is displayed, or None."""

@@ -49,6 +49,8 @@ class Playback:
     """The latest speed that *Auto* has computed, in simulated seconds per real second."""
     haste: float = 1.0
     """The factor by which a slide accelerates *Auto* speed on the way to its next stop."""
+    words_to_read: int = 0
+    """The number of words that the window shows for the current hold. They decide its length."""
 
     @property
     def current_speed(self) -> Fraction:

@@ -14,6 +14,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.auto_speed import SpeedLimits, average_speed
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.holds import Hold
 from raftviz.core.session.moves import rests
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
 from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
@@ -21,7 +22,15 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.moves import whiteboard_obstacle
-from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request, Wake, Whiteboard
+from raftviz.core.sim.actions.types import (
+    Action,
+    Crash,
+    Drop,
+    ExchangeMove,
+    Request,
+    Wake,
+    Whiteboard,
+)
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import IN_RECORDING
@@ -67,11 +76,14 @@ class Session(HistoryCursor):
         self.notice = ""
         """A warning about the recording from which the session was read, or an empty text."""
         self.playback = Playback()
-        self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self),)
+        self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self, with_holds=True),)
         """The limits that make playback slow at notable events, if its speed is *Auto*.
 
         If the window compares two branches, each of them has its own limits.
         """
+        self._held_at: Cursor | None = None
+        self._hold_left_s: float | None = None
+        """The remaining real time of the hold. It is unknown until the window has shown the headline."""
         self.compared: HistoryCursor | None = None
         """If the window compares two branches of this session, the position in the second branch.
         Otherwise None.
@@ -193,7 +205,23 @@ class Session(HistoryCursor):
     @property
     def is_time_moving(self) -> bool:
         """Whether playback advances the simulated time now. Otherwise, motions on the stage come to rest."""
-        return self.playback.playing
+        return self.playback.playing and not self.is_holding
+
+    @property
+    def plays_with_holds(self) -> bool:
+        """Whether playback runs, and will hold at each important wave."""
+        is_auto = self.playback.playing and self.playback.speed is None
+        return is_auto and self.speed_limits[0].has_holds and not self.is_on_whiteboard
+
+    @property
+    def is_holding(self) -> bool:
+        """Whether playback lets the time stand still, so that the user can read."""
+        return self._held_at == self.cursor and self.plays_with_holds
+
+    def leave_rest(self) -> None:
+        """Also end a hold, so that *Play* always moves at once."""
+        super().leave_rest()
+        self._held_at = None
 
     def tick(self, wall_s: float) -> bool:
         """Continue playback after ``wall_s`` real seconds have passed. Return False if playback is paused."""
@@ -202,9 +230,49 @@ class Session(HistoryCursor):
             return False
         if playback.speed is None:
             wall_s = min(wall_s, LONGEST_TICK_S)
+            if self._goes_on_holding(wall_s):
+                return True
             playback.auto_speed = average_speed(self.speed_limits, self._time_us, wall_s)
-        self.play_to(self._time_us + playback.elapsed_us(wall_s))
+        time_us = self._time_us + playback.elapsed_us(wall_s)
+        hold = self.speed_limits[0].hold_after(Hold(self._time_us, self.count))
+        if hold and hold.time_us <= time_us and self.plays_with_holds:
+            self._play_to_hold(hold)
+        else:
+            self.play_to(time_us)
         return True
+
+    def _goes_on_holding(self, wall_s: float) -> bool:
+        if not self.is_holding:
+            return False
+        if self._hold_left_s is None:
+            hold, words = Hold(self._time_us, self.count), self.playback.words_to_read
+            self._hold_left_s = self.speed_limits[0].length_s(hold, words)
+        self._hold_left_s -= wall_s
+        if self._hold_left_s < 0:
+            self._held_at = None
+        return self._held_at is not None
+
+    def _play_to_hold(self, hold: Hold) -> None:
+        """Go where a step to the wave would go. Later events of the same instant do not happen yet."""
+        if not self.tells_waves:
+            self.play_to(hold.time_us)
+        else:
+            broken = len(self.checker.violations)
+            if self._reaches_pause(hold.time_us, hold.count):
+                self.playback.playing = False
+                self.come_to_rest()
+            elif self.count == hold.count and self._time_us == hold.time_us:
+                self.has_passed_events = True
+            elif self.count == hold.count and not self.at_end:
+                self._time_us = float(hold.time_us)
+            else:
+                self.advance_to(hold.time_us)
+            self._stop_at_violation(broken)
+        if self.count >= hold.count:
+            self._begin_hold()
+
+    def _begin_hold(self) -> None:
+        self._held_at, self._hold_left_s = self.cursor if self.plays_with_holds else None, None
 
     def play_to(self, time_us: float) -> None:
         """Play up to a time. Stop playback at a new violation, or if no more events can follow."""
@@ -221,17 +289,19 @@ class Session(HistoryCursor):
         """Let playback pause once, when it reaches the position after ``count`` events of ``branch``."""
         self.pauses_after = lambda _: self.branch is branch and self.count == count
 
-    def _reaches_pause(self, time_us: float) -> bool:
-        """Play up to the event after which playback must pause.
+    def _reaches_pause(self, time_us: float, until: int | None = None) -> bool:
+        """Play up to the event after which playback must pause, or else up to the count ``until``.
 
         Return False if this event does not happen before ``time_us``.
         """
-        while self.pauses_after is not None and self.next_us <= time_us:
+        if self.pauses_after is None and until is None:
+            return False
+        while self.count != until and self.next_us <= time_us:
             count = self.count
             self.step()
             if self.count == count:  # The simulation waits for the user.
                 break
-            if self.pauses_after(self.branch[self.count - 1]):
+            if self.pauses_after and self.pauses_after(self.branch[self.count - 1]):
                 self.pauses_after = None
                 return True
         return False
@@ -317,6 +387,8 @@ class Session(HistoryCursor):
         # The last events of the switch only note timers, so the sentence tells the switch itself.
         self._stepped_to = None if isinstance(act, Whiteboard) else self.cursor
         self.has_passed_events = False
+        if self.tells_waves and not isinstance(act, Drop | Wake):  # Their effects get the hold.
+            self._begin_hold()
         self._add_edit(shown_statement(resolved, self.history.naming_in(self.branch)), before)
         return record
 

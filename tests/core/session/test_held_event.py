@@ -1,10 +1,11 @@
-"""Tests of which event *History* explains during playback and while the session is paused."""
+"""Tests of which event *History* explains at a fixed speed and while the session is paused."""
 
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.notability import is_notable
+from raftviz.core.session.playback import SPEEDS
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
@@ -25,7 +26,7 @@ def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent
     step_to(session, reason)
     held = HeldEvent(is_outdated)
     held.follow(session, 0.0)
-    session.playback.playing = True
+    session.playback.playing, session.playback.speed = True, SPEEDS[0]
     return session, held
 
 
@@ -59,7 +60,7 @@ def test_a_split_vote_is_told_only_while_it_lasts() -> None:
     text = "raft 1\ncluster 3 seed=1\nelection-timeout 100..150ms\nlatency 100ms"
     session, held = Session.of_scenario(parse_scenario(text)), HeldEvent(is_outdated)
     session.go_to_end()
-    session.playback.playing = True
+    session.playback.playing, session.playback.speed = True, SPEEDS[0]
     is_split = set()
     for _ in range(300):
         session.play_to(session.time_us + ms(10))

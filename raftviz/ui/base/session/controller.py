@@ -65,6 +65,8 @@ class SessionController(SessionSelector):
 
     Only panels that show the time must update.
     """
+    hold_changed = Signal()
+    """Emitted when playback begins or ends a hold at an important wave."""
     explained_moment_changed = Signal()
     """Emitted when the text below the diagram must explain another event."""
     branch_opened = Signal()
@@ -97,6 +99,7 @@ class SessionController(SessionSelector):
             lambda moment, picked: tuple(offers_for(moment, picked))
         )
         self._shown_state = self._state
+        self._shows_hold = False
         session.on_edit = self._push
         self._explained = ExplainedEventFollower(self, self.refresh)
         self._explained.changed.connect(self.explained_moment_changed)
@@ -107,6 +110,7 @@ class SessionController(SessionSelector):
             self.playback_changed,
         ):
             signal.connect(self._explained.follow)
+        self.playback_changed.connect(self._follow_hold)
         self.selection_changed.connect(self._argue_for_selection)
 
     # Update the panels
@@ -155,6 +159,14 @@ class SessionController(SessionSelector):
         self._drop_hidden_selection()
         self._shown_state = self._state
         self.state_changed.emit()
+        self._follow_hold()
+
+    def _follow_hold(self) -> None:
+        was_holding, self._shows_hold = self._shows_hold, self.session.is_holding
+        if self._shows_hold:
+            self.session.playback.words_to_read = self._explained.words_to_read
+        if self._shows_hold != was_holding:
+            self.hold_changed.emit()
 
     @property
     def naming(self) -> Naming:
@@ -294,21 +306,25 @@ class SessionController(SessionSelector):
         elapsed, self._last_s = now - self._last_s, now
         playback = self.session.playback
         speed, broken, moved = playback.current_speed, self._broken, self.session.is_time_moving
-        count = self.session.count
+        before, was_holding = self.session.cursor, self.session.is_holding
         if self.session.tick(elapsed):
+            if self.session.is_holding and self.session.cursor == before and not self.is_outdated:
+                return
             self.comparing.follow()
             if self.session.playback.playing and self._state == self._shown_state:
                 self.time_advanced.emit()
+                self._follow_hold()
             else:
                 self._update_views()
-        if playback.playing and self.session.is_time_moving != moved:
+        is_at_hold = was_holding or self.session.is_holding
+        if playback.playing and self.session.is_time_moving != moved and not is_at_hold:
             self.playback_changed.emit()
         if playback.current_speed != speed:
             self.speed_changed.emit(playback)
         if not self.session.playback.playing:
             self.pause()  # A property was violated, or a move has ended.
             move = last_move(self.session.moment)
-            self._say_violation(since=move.first if move else count - 1)
+            self._say_violation(since=move.first if move else before.count - 1)
         elif self._broken > broken:
             # In a lesson, playback does not stop at a violation while a question waits for its
             # answer. So report the violation during playback.

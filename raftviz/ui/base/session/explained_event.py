@@ -26,6 +26,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.core.sim.units import ms
 from raftviz.raft.sentences import Text
+from raftviz.system.wide_text import estimated_words
 from raftviz.ui.base.session.player import SessionPlayer
 
 DECISION_CAPTION = "You see only what your server knows."
@@ -89,6 +90,13 @@ class ExplainedEventFollower(QObject):
         if self._waiting and not (self.caption or point.headline.is_violation):
             return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
         return point
+
+    @property
+    def words_to_read(self) -> int:
+        """The number of words for which a hold must last. An author's text does not change at a hold."""
+        if self.caption or not self._player.session.tells_waves:
+            return 0
+        return estimated_words(str(self.point.headline.lines[0]))
 
     def _wave_point(self, wave: Wave, violations: Sequence[Violation]) -> StagePoint:
         """Return the point of a wave. It is kept, because each frame asks for it."""

@@ -11,13 +11,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.core.explain.captions.point import StagePoint
-from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.offers.clients import leader_write_offer
 from raftviz.core.offers.offer import Offer
-from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.targets import leader_of
@@ -26,7 +23,6 @@ from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.raft.sentences import say
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.fonts import word_scale
@@ -53,13 +49,6 @@ _LOGS_SHARE = 0.6
 
 _MOST_IDLE_EVENTS = 10_000
 """After this many events without an action of the user, the run begins again. This limits its memory."""
-
-_STEPS_OF_COMMIT = (
-    MilestoneKind.FIRST_COPY,
-    MilestoneKind.COPY,
-    MilestoneKind.MAJORITY,
-    MilestoneKind.COMMIT,
-)
 
 
 class HomeCluster(QWidget):
@@ -93,6 +82,7 @@ class HomeCluster(QWidget):
         controller.state_changed.connect(self._show_state)
         controller.time_advanced.connect(lambda: stage.show_moment(controller.session.moment))
         controller.playback_changed.connect(self._show_playback)
+        controller.hold_changed.connect(self._show_playback)
         controller.explained_moment_changed.connect(self._show_sentence)
         controller.selection_changed.connect(self._show_selection)
         self._show_state()
@@ -232,15 +222,18 @@ class HomeCluster(QWidget):
     def _show_sentence(self) -> None:
         """Until the user acts, say only whether the cluster runs. Then tell what happens."""
         point = self.controller.point if self._acted_at else None
-        if point:
-            point = _takeover(point, self.controller.session) or point
         self.stage.set_subject(point.subject if point else NO_SUBJECT)
-        state = "This cluster is running." if self._runs else "This cluster is paused."
-        self.sentence.setText(self._with_waiting(point.headline.sentence) if point else state)
+        text = "This cluster is running." if self._runs else "This cluster is paused."
+        if point and point.headline.sentence == self._waiting:
+            text = self._waiting
+        elif point:  # A hold leaves time only for the headline.
+            told = point.headline.lines[0] if self._runs else point.phrase
+            text = self._with_waiting(str(told))
+        self.sentence.setText(text)
 
     def _with_waiting(self, sentence: str) -> str:
         """Add why passengers still wait. If both texts do not fit, the older news gives way."""
-        if self._waiting in ("", sentence):
+        if not self._waiting:
             return sentence
         both, room = f"{sentence} {self._waiting}", self.sentence.rect()
         needed = self.sentence.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, both)
@@ -258,25 +251,6 @@ class HomeCluster(QWidget):
         super().hideEvent(event)
         self._is_on_screen = False
         self.controller.rest()
-
-
-def _takeover(point: StagePoint, session: Session) -> StagePoint | None:
-    """If a sentence is about committing the no-op of a new leader, say instead who has taken over."""
-    explained, leader = point.explained, leader_of(session.moment.state.hosts)
-    if explained is None or leader is None or not explained.count:
-        return None
-    milestone = session.milestones.at(explained.branch, explained.count - 1)
-    if milestone is None or milestone.kind not in _STEPS_OF_COMMIT:
-        return None
-    term = leader.server.current_term
-    if [(entry.term, entry.content) for entry in milestone.entries] != [(term, None)]:
-        return None
-    sentence = say(
-        "{leader} has taken over as the <leader> of <term> {term}.",
-        leader=explained.naming.mention(leader.id),
-        term=term,
-    )
-    return StagePoint(Headline(sentence, ""), NO_SUBJECT)
 
 
 def _booking(moment: Moment, number: int) -> Offer:

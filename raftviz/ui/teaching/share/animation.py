@@ -13,6 +13,7 @@ from raftviz.core.explain.captions.point import StagePoint, event_point, shown_p
 from raftviz.core.explain.findings.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.playback import SPEEDS
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
@@ -134,8 +135,8 @@ class AnimationExport:
         """Paint one frame after the other."""
         session, branch, held_event = self._session, self._branch, HeldEvent(is_outdated)
         # ``HeldEvent`` keeps each explanation visible for some time, but only during playback. So
-        # start playback.
-        session.playback.playing = True
+        # start playback, at a fixed speed, which has no holds.
+        session.playback.playing, session.playback.speed = True, SPEEDS[0]
         picture = AnimationPicture(self._size, self._theme)
         try:
             for number, time_us in enumerate(self._times, start=1):

@@ -46,7 +46,7 @@ def test_the_leader_can_be_crashed_at_once_and_restarted(
     first = leader_of(watch(person, 0).hosts).id
     cluster.crash.click()
     assert f"S{first} crashed" in cluster.sentence.text()
-    assert leader_of(watch(person, 10).hosts).id != first
+    assert leader_of(watch(person, 15).hosts).id != first
     cluster.restart.click()
     assert watch(person, 0).hosts[first].is_up
     assert cluster.restart.isHidden()
@@ -55,13 +55,13 @@ def test_the_leader_can_be_crashed_at_once_and_restarted(
 def test_a_write_is_committed(person: Person, cluster: HomeCluster) -> None:
     before = leader_of(watch(person, 0).hosts).server.commit_index
     cluster.write.click()
-    assert leader_of(watch(person, 10).hosts).server.commit_index == before + 1
+    assert leader_of(watch(person, 15).hosts).server.commit_index == before + 1
 
 
 def test_a_split_makes_two_leaders_until_it_is_healed(person: Person, cluster: HomeCluster) -> None:
     for leaders in (2, 1):
         cluster.split.click()
-        hosts = watch(person, 10).hosts.values()
+        hosts = watch(person, 15).hosts.values()
         assert sum(isinstance(host.server.role, Leader) for host in hosts) == leaders
 
 
@@ -130,7 +130,7 @@ def test_a_booking_after_a_crash_waits_and_the_sentence_says_why(
 ) -> None:
     cluster.crash.click()
     cluster.write.click()
-    (waiting,) = (client for client in watch(person, 15).clients.values() if client.operation)
+    (waiting,) = (client for client in watch(person, 25).clients.values() if client.operation)
     note = waiting_note(cluster.controller.session.moment)
     assert waiting.operation.waits
     assert note
@@ -187,7 +187,7 @@ def test_a_fault_ends_with_who_has_taken_over(
 ) -> None:
     getattr(cluster, fault).click()
     leader = leader_of(watch(person, 15).hosts)
-    assert cluster.sentence.text().startswith(f"S{leader.id} has taken over")
+    assert cluster.sentence.text().startswith(f"S{leader.id} won")
 
 
 def test_no_button_takes_the_place_of_drop(person: Person, cluster: HomeCluster) -> None:

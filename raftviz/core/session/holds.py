@@ -1,0 +1,145 @@
+"""Choose the important waves. At *Auto* speed, time stands still after each of them: this is a *hold*.
+
+Only these waves get a caption during playback. Steps and pauses tell the others, too.
+"""
+
+from collections.abc import Hashable
+
+import attrs
+
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
+from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.raft.extensions.reasons import GRANT_PRE_VOTE, START_AFTER_PRE_VOTES
+from raftviz.raft.reasons import GRANT_VOTE
+
+WORDS_PER_S = 4
+"""The speed at which people read a headline."""
+
+_GLANCE_S = 0.3
+"""The seconds that the eye needs to find a new headline."""
+
+_LEAST_HOLD_S = 1.0
+"""The seconds to see what a headline outlines."""
+
+SILENT_HOLD_S = 0.4
+"""The length of a hold without a headline, in seconds."""
+
+
+@attrs.frozen(order=True)
+class Hold:
+    """The position of a hold: its time, and the number of events before it."""
+
+    time_us: float
+    count: int
+
+
+def reading_s(words: int) -> float:
+    """Return for how many seconds a headline with this number of words must stay."""
+    return _GLANCE_S + words / WORDS_PER_S
+
+
+def hold_s(words: int, flight_s: float) -> float:
+    """Return the length of a hold. The reader also has the ``flight_s`` seconds until the next hold."""
+    return max(_LEAST_HOLD_S, reading_s(words) - flight_s) if words else SILENT_HOLD_S
+
+
+class Importance:
+    """Decides which milestones are important. It must see them in order, because a repetition is not."""
+
+    def __init__(self) -> None:
+        self._told: set[Hashable] = set()
+        """The topics that were told since the last action."""
+        self._candidates: dict[int, int] = {}
+        """For each candidate whose open election was told, the number of that event."""
+
+    def note(self, milestone: Milestone, record: Record) -> bool:
+        """Read the next milestone, and return whether it is important."""
+        match milestone.kind:
+            case MilestoneKind.ACTION:
+                self._told.clear()
+            case MilestoneKind.WIN:
+                self._candidates.clear()
+            case MilestoneKind.STEP_DOWN | MilestoneKind.OVERWRITE | MilestoneKind.VIOLATION:
+                pass
+            case MilestoneKind.CAMPAIGN:
+                return self._note_campaign(milestone, record)
+            case MilestoneKind.TIE:
+                return self._note_tie()
+            case _:
+                topic = self._topic(milestone, record)
+                return topic is not None and self._is_first(topic)
+        return True
+
+    def _is_first(self, topic: Hashable) -> bool:
+        is_first = topic not in self._told
+        self._told.add(topic)
+        return is_first
+
+    def _note_campaign(self, milestone: Milestone, record: Record) -> bool:
+        if record.has(START_AFTER_PRE_VOTES):
+            return record.part in self._candidates
+        had_leader = isinstance(record.before, Host) and record.before.server.leader_id
+        if self._is_first(MilestoneKind.CAMPAIGN) or had_leader or isinstance(record.event, Acted):
+            self._candidates[record.part] = milestone.number
+            return True
+        self._candidates.pop(record.part, None)
+        return False
+
+    def _note_tie(self) -> bool:
+        self._candidates.clear()
+        is_first = self._is_first(MilestoneKind.TIE)
+        if is_first:  # The next timeout shows how Raft resolves a split vote.
+            self._told.discard(MilestoneKind.CAMPAIGN)
+        return is_first
+
+    def _topic(self, milestone: Milestone, record: Record) -> Hashable:
+        """Return a value that the repetitions of a milestone share, or None if it is never important."""
+        kind, entries = milestone.kind, milestone.entries
+        if kind is MilestoneKind.LOG_BEHIND or record.has(GRANT_VOTE, GRANT_PRE_VOTE):
+            candidate = record.event.flight.source if isinstance(record.event, Delivered) else 0
+            return (kind, self._candidates[candidate]) if candidate in self._candidates else None
+        if kind in (MilestoneKind.VOTE, MilestoneKind.COPY, MilestoneKind.REPAIR):
+            return None
+        if kind in (MilestoneKind.DETOUR, MilestoneKind.OTHER):
+            return milestone.request, *(because.reason.id for because in record.because)
+        if milestone.is_own:
+            return kind, milestone.request, entries[-1].term if entries else 0
+        if all(entry.content is None for entry in entries):
+            return None
+        if kind is MilestoneKind.CATCH_UP:
+            return kind, record.part
+        # A commit has weight if it includes a no-op, new members, or a command without a client.
+        is_result = kind is MilestoneKind.COMMIT and milestone.weight is not Weight.BACKGROUND
+        return milestone.number if is_result else None
+
+
+class HoldFinder:
+    """Finds the ends of the important waves among events that it reads in order."""
+
+    def __init__(self) -> None:
+        self.holds: list[Hold] = []
+        self.is_in_wave = False
+        """Whether further news can still move the last hold. Otherwise, only important events matter."""
+
+    def note(self, moment: Moment, *, is_important: bool, is_violation: bool) -> bool:
+        """Read the last event before a moment, and return whether it belongs to an important wave."""
+        previous = self.holds[-1].count if self.is_in_wave else 0
+        if not (is_violation or is_wave_news(moment)):
+            self.is_in_wave = self.is_in_wave and moment.count - previous < wave_reach(moment)
+            return False
+        continues = self.is_in_wave and continues_wave(previous - 1, moment)
+        if continues:
+            self.holds.pop()
+        belongs = continues or is_important or is_violation
+        if belongs:
+            self.holds.append(Hold(moment.time_us, moment.count))
+        self.is_in_wave = belongs and not is_violation
+        return belongs
+
+    def forget_before(self, time_us: float) -> None:
+        """Remove the holds before a time, except for the newest one."""
+        while self.holds[1:] and self.holds[0].time_us < time_us:
+            del self.holds[0]
