@@ -287,7 +287,7 @@
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
       if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.worded, !this.point, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
-      if (!playing && !this.isMoving) this.settled = count;
+      if (isStill() && !this.isMoving) this.settled = count;
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.point, stage(), playing || time)) this.showTexts();
@@ -297,8 +297,8 @@
     /** While the time stands still, let the motions come to rest. `Stage` in raftviz/ui/stage/widget.py does the same. */
     settle(now) {
       this.settled = time < this.lastTime ? 0 : Math.min(this.settled, this.count);
-      if (this.changes("moment", this.count, time, playing)) this.stillSince = now;
-      Object.assign(this, { lastTime: time, isMoving: false, rest: playing ? 0 : (now - this.stillSince) / data.rest });
+      if (this.changes("moment", this.count, time, isStill())) this.stillSince = now;
+      Object.assign(this, { lastTime: time, isMoving: false, rest: isStill() ? (now - this.stillSince) / data.rest : 0 });
       if (this.rest >= 1 || stillness.matches) this.settled = this.count;
     }
 
@@ -360,7 +360,7 @@
         return { lane, head, pen: pens[+darkness.matches], place, wide, high, spot: [token, ...onLane(lane, place)] };
       });
       const [dots, tokens] = [ways.filter((way) => !way.wide), ways.filter((way) => way.wide)];
-      const choices = [playing ? tokens : [...dots, ...tokens], tokens].map((shown) => new Map(shown.map((way) => [`${way.lane}`, way])));
+      const choices = [isStill() ? [...dots, ...tokens] : tokens, tokens].map((shown) => new Map(shown.map((way) => [`${way.lane}`, way])));
       return { lanes: choices.find((lanes) => lanes.size <= mostLanes)?.values() ?? [], dots, tokens };
     }
 
@@ -435,7 +435,7 @@
 
     /** Whether the cards omit what playback shows about the last milestone. See `PauseTracks`. */
     get showsPausedLogs() {
-      if (playing || this.point || this.scroll !== null || !valueAt(this.hasPausedLogs, this.count)) return false;
+      if (!isStill() || this.point || this.scroll !== null || !valueAt(this.hasPausedLogs, this.count)) return false;
       return this.toldAge > 0 || this.told !== this.milestones[this.read - 1]?.[0];
     }
 
@@ -473,14 +473,14 @@
       const { count, milestones } = this;
       const read = rank(milestones.length, (i) => milestones[i][0], count);
       const tell = (held, weight, waiting = []) => Object.assign(this, { held, weight, waiting, since: now });
-      if (!playing) {
+      if (this.waves ? isStill() : !playing) {
         const [told, weight] = milestones[read - 1] ?? [0, data.plainWeight];
         const isOwn = isDeciding() || ((isOnEvent || (!this.sinceNews && this.stops.includes(count))) && time === this.times[count]);
         const own = count - (hasPassedEvents ? Math.max(0, this.isVisible[count] - 1) : 0);
         const newest = this.sinceNews ? count - this.sinceNews[count] : told;
         const chosen = this.point?.told ?? (isOwn ? own : newest);
         tell(chosen, chosen === told ? weight : data.plainWeight);
-      } else if (this.waiting.push(...milestones.slice(this.read, read))) {
+      } else if (!(this.waves && hasHolds()) && this.waiting.push(...milestones.slice(this.read, read))) {
         const last = this.waiting.at(-1);
         const best = this.waiting.reduce((one, other) => (other[1] >= one[1] ? other : one));
         const [told, weight, isUrgent] = best;
@@ -538,6 +538,11 @@
   /** Whether a step button has led here. It goes past a disk write, so the sentence tells the cause of the write. */
   let hasPassedEvents = false;
   let isAtRest = false;
+  /** During a hold at an important wave, the real time at which playback goes on. Otherwise 0. */
+  let holdUntil = 0;
+  const isStill = () => !playing || holdUntil > 0;
+  const hasHolds = () => !!slide.holds && !+$("speed").value;
+  const nextHold = () => hasHolds() && slide.holds.find(([count]) => count > panes[0].count);
   /** The folded `text` of a lesson that the reader has opened, and the place `from` which the reader came. */
   let opened = null;
   let columnState;
@@ -784,7 +789,7 @@
 
   let frames = 0;
   /** During playback, each frame updates the diagram and only one of the four other parts, so that it is fast. */
-  const isDue = (part) => !playing || frames % 4 === part;
+  const isDue = (part) => isStill() || frames % 4 === part;
 
   /** Go to a time. `pane` shows the state after `count` events, because several events can have one time. */
   function moveTo(at, pane, count) {
@@ -792,6 +797,7 @@
     if (isDeciding()) [at, pane, count] = [end, panes[0], last];
     time = clamp(at, 0, end);
     isOnEvent = isAtRest = false;
+    holdUntil = 0;
     for (const one of panes) one.count = one === pane && at <= end ? count : one.countAt(time);
     panes[0].count = Math.min(panes[0].count, last);
     opened = null;
@@ -850,9 +856,27 @@
     request = requestAnimationFrame(frame);
   }
 
+  /** Show what a step to this wave shows, for as long as `hold_s` in raftviz/core/session/holds.py says. */
+  function beginHold(now) {
+    [isOnEvent, hasPassedEvents, holdUntil] = [true, true, Infinity];
+    show();
+    const [wordsPerSecond, glance, least, silent] = data.reading;
+    const words = panes[0].waves ? panes[0].sentence.textContent.split(" ").length : 0;
+    const end = nextHold()?.[1] ?? slide.duration;
+    let seconds = glance + words / wordsPerSecond;
+    for (let at = time; at < end && seconds > least; seconds -= 0.02) at += 20000 * valueAt(slide.auto, at);
+    holdUntil = now + 1000 * (words ? Math.max(least, seconds) : silent);
+  }
+
   function frame() {
     if (!playing) return;
     const now = performance.now();
+    if (now < holdUntil && hasHolds()) {
+      frameAt = now;
+      if (panes[0].isMoving) show();
+      request = requestAnimationFrame(frame);
+      return;
+    }
     let at = time;
     // The speed can change quickly, so advance in small steps.
     for (let left = Math.min(now - frameAt, 250); left > 0; left -= 20) {
@@ -866,6 +890,14 @@
     if (next) ahead.push([next[1], panes[0], next[0]]);
     const stop = ahead.filter(([when]) => when <= at).sort((a, b) => a[0] - b[0])[0];
     const fork = forkAhead();
+    const hold = nextHold();
+    if (hold && hold[1] <= at && hold[0] < Math.min(stop?.[2] ?? Infinity, fork ? fork.at[0] : Infinity)) {
+      moveTo(hold[1], panes[0], hold[0]);
+      if (playing) beginHold(now);
+      else show();
+      request = requestAnimationFrame(frame);
+      return;
+    }
     if (fork && fork.at[1] <= at && !(stop && stop[2] <= fork.at[0])) return offer(fork);
     moveTo(...(stop || [at]));
     if (stop || time >= slide.duration) [playing, isAtRest] = [false, true];

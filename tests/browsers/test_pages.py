@@ -72,6 +72,26 @@ def test_a_page_plays_until_the_reader_pauses_it(browser, eventful):
     assert browser.text("#play") == "Play"
 
 
+WATCH_WITH_FAKE_CLOCK = """
+let [now, next, shown] = [performance.now(), null, []];
+performance.now = () => now;
+window.requestAnimationFrame = (callback) => void (next = callback);
+const [play, sentence] = ["#play", ".sentence"].map((selector) => document.querySelector(selector));
+for (play.click(); play.textContent === "Pause"; now += 100, next()) {
+  if (shown.at(-1)?.[0] !== sentence.textContent) shown.push([sentence.textContent, 0]);
+  shown.at(-1)[1] += 0.1;
+}
+return shown;
+"""
+
+
+def test_a_page_leaves_time_to_read_each_headline(browser, eventful):
+    browser.open(eventful)
+    shown = browser.driver.execute_script(WATCH_WITH_FAKE_CLOCK)[1:-1]
+    assert len(shown) > 5
+    assert [text for text, seconds in shown if seconds < len(text.split()) / 4] == []
+
+
 def test_a_page_plays_to_its_end_with_another_speed(browser, eventful):
     browser.open(eventful)
     browser.press(*"+" * 12, Keys.SPACE)

@@ -15,7 +15,14 @@ from typing import TYPE_CHECKING
 import attrs
 import msgspec
 
-from raftviz.core.session.holds import Hold, HoldFinder, Importance, hold_s, reading_s
+from raftviz.core.session.holds import (
+    SILENT_HOLD_S,
+    Hold,
+    HoldFinder,
+    Importance,
+    hold_s,
+    reading_s,
+)
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.own_commands import request_of
@@ -233,7 +240,7 @@ class SpeedLimits:
         for start_us in self._elections.values():
             limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
         speed = self._heartbeat_speed / HOLD_SLOWDOWN
-        return limits + [SpeedLimit(hold.time_us, hold.time_us, speed) for hold in self._holds]
+        return limits + [SpeedLimit(hold.time_us, hold.time_us, speed) for hold in self.holds]
 
     @property
     def has_holds(self) -> bool:
@@ -241,12 +248,13 @@ class SpeedLimits:
         return self._with_holds and self._cursor.can_hold
 
     @property
-    def _holds(self) -> list[Hold]:
+    def holds(self) -> list[Hold]:
+        """The holds among the events that ``around`` has read."""
         return [*self._finder.holds, *self._cursor.extra_holds] if self._finder else []
 
     def hold_after(self, position: Hold) -> Hold | None:
         """Return the next hold among the events that ``around`` has read."""
-        return min((hold for hold in self._holds if hold > position), default=None)
+        return min((hold for hold in self.holds if hold > position), default=None)
 
     def length_s(self, hold: Hold, words: int) -> float:
         """Return how many real seconds a hold lasts if its headline has this number of words."""
@@ -446,12 +454,27 @@ def frame_times(
     yield end_us
 
 
-def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float]]:
+def silent_playback_s(
+    cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
+) -> float:
+    """Return the real seconds in which *Auto* speed plays a period whose holds have no headlines."""
+    limits, time_us, total_s = SpeedLimits(cursor, with_holds=True), start_us, 0.0
+    while time_us < end_us:
+        next_us = time_us + average_speed((limits,), time_us, frame_s) * frame_s * US_PER_S
+        held = {hold.time_us for hold in limits.holds if time_us < hold.time_us <= next_us}
+        time_us, total_s = next_us, total_s + frame_s + SILENT_HOLD_S * len(held)
+    return total_s
+
+
+def speed_changes(
+    stretches: "Sequence[Stretch]", holds: set[Hold] | None = None
+) -> Iterator[tuple[float, float]]:
     """Yield each time at which *Auto* speed changes while stretches play together, and the new speed.
 
-    The speeds are in simulated seconds per real second.
+    The speeds are in simulated seconds per real second. To play a single stretch with holds, pass an
+    empty set as ``holds``. It receives their positions.
     """
-    limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
+    limits = [SpeedLimits(stretch.cursor, with_holds=holds is not None) for stretch in stretches]
     time_us, speed = stretches[0].start.time_us, 0.0
     near, valid_until_us = list[SpeedLimit](), time_us
     while time_us <= stretches[0].end.time_us:
@@ -469,3 +492,5 @@ def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float
             )
             time_us = max(time_us, quiet_us - US_PER_S - limits[0].ahead_us)
         time_us += new * _TABLE_S * US_PER_S
+        if holds is not None:
+            holds.update(hold for hold in limits[0].holds if hold.time_us <= time_us)

@@ -18,10 +18,10 @@ from raftviz.raft.reasons import GRANT_VOTE
 WORDS_PER_S = 4
 """The speed at which people read a headline."""
 
-_GLANCE_S = 0.3
+GLANCE_S = 0.3
 """The seconds that the eye needs to find a new headline."""
 
-_LEAST_HOLD_S = 1.0
+LEAST_HOLD_S = 1.0
 """The seconds to see what a headline outlines."""
 
 SILENT_HOLD_S = 0.4
@@ -38,12 +38,12 @@ class Hold:
 
 def reading_s(words: int) -> float:
     """Return for how many seconds a headline with this number of words must stay."""
-    return _GLANCE_S + words / WORDS_PER_S
+    return GLANCE_S + words / WORDS_PER_S
 
 
 def hold_s(words: int, flight_s: float) -> float:
     """Return the length of a hold. The reader also has the ``flight_s`` seconds until the next hold."""
-    return max(_LEAST_HOLD_S, reading_s(words) - flight_s) if words else SILENT_HOLD_S
+    return max(LEAST_HOLD_S, reading_s(words) - flight_s) if words else SILENT_HOLD_S
 
 
 class Importance:
@@ -107,13 +107,12 @@ class Importance:
             return milestone.request, *(because.reason.id for because in record.because)
         if milestone.is_own:
             return kind, milestone.request, entries[-1].term if entries else 0
-        if all(entry.content is None for entry in entries):
-            return None
-        if kind is MilestoneKind.CATCH_UP:
+        has_content = any(entry.content is not None for entry in entries)
+        if kind is MilestoneKind.CATCH_UP and has_content:
             return kind, record.part
         # A commit has weight if it includes a no-op, new members, or a command without a client.
         is_result = kind is MilestoneKind.COMMIT and milestone.weight is not Weight.BACKGROUND
-        return milestone.number if is_result else None
+        return milestone.number if is_result and has_content else None
 
 
 class HoldFinder:

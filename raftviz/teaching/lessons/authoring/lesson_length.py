@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 
-from raftviz.core.session.auto_speed import frame_times
+from raftviz.core.session.auto_speed import silent_playback_s
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.wide_text import estimated_words
@@ -62,8 +62,8 @@ def _playback_s(session: Session, part: StepPart) -> float:
     if speeds:
         simulated_us = sum(end_us - start.time_us for start, end_us in played)
         return simulated_us / US_PER_S / float(speeds[-1])
-    frames = 0
+    total_s = 0.0
     for start, end_us in played:
         session.restore_cursor(start)
-        frames += sum(1 for _ in frame_times(session, start.time_us, end_us, _FRAME_S)) - 1
-    return frames * _FRAME_S
+        total_s += silent_playback_s(session, start.time_us, end_us, _FRAME_S)
+    return total_s

@@ -205,7 +205,7 @@ class HistoryView(View):
         self._show_rows()
 
     def _point_to_mark(self, session: Session) -> StagePoint | None:
-        return self._caption.point if session.tells_news and not session.playback.playing else None
+        return self._caption.point if session.tells_news and not session.is_time_moving else None
 
     def _mark_caption(self, session: Session) -> None:
         self._marked_point, self._omitted = self._point_to_mark(session), self._caption.omitted

@@ -102,8 +102,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "auto-speed", "Auto speed", "Time", ("Shift+Space",),
-        "Play elections, commits, failures and your actions slowly, and everything else "
-        "fast.",
+        "Wait at each important event while you read its caption, and play other events fast.",
         lambda c: c.controller.set_speed(None),
     ),
     WindowCommand(

@@ -22,6 +22,7 @@ from raftviz.core.reference.variant_pages import description_parts
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.held_event import HOLD_S
+from raftviz.core.session.holds import GLANCE_S, LEAST_HOLD_S, SILENT_HOLD_S, WORDS_PER_S, Hold
 from raftviz.core.session.milestones import Weight
 from raftviz.core.session.notability import Notability
 from raftviz.core.session.playback import SPEEDS, speed_text
@@ -168,7 +169,8 @@ class PageExport:
             panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
         start_us, end_us = int(first.start.time_us), int(first.end.time_us)
         speeds, times = [], _session(run).history.times
-        for time_us, speed in speed_changes(stretches):
+        holds = set[Hold]() if len(stretches) == 1 and first.cursor.can_hold else None
+        for time_us, speed in speed_changes(stretches, holds):
             speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
             yield
         stories = {}
@@ -183,6 +185,7 @@ class PageExport:
             "clock": None if times.unit else len(times.number(0)),
             "duration": end_us - start_us,
             "auto": speeds,
+            "holds": None if holds is None else _places_of_holds(first, holds),
             "panes": panes,
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
@@ -345,6 +348,15 @@ def _contains(stretch: Stretch, mark: Bookmark) -> bool:
         start.count <= mark.count <= end.count and start.time_us <= mark.time_us <= end.time_us
     )
     return is_inside and mark.is_on(stretch.branch)
+
+
+def _places_of_holds(stretch: Stretch, holds: set[Hold]) -> list[tuple[int, int]]:
+    start = stretch.start
+    return [
+        (hold.count - start.count, int(hold.time_us) - int(start.time_us))
+        for hold in sorted(holds)
+        if start.count < hold.count <= stretch.end.count
+    ]
 
 
 def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int, int]:
