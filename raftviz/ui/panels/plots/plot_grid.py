@@ -1,6 +1,5 @@
 """The grid of plots, which have the same time axis. The library pyqtgraph draws the plots."""
 
-from html import escape
 from math import floor, log10
 
 import numpy as np
@@ -15,7 +14,7 @@ from PySide6.QtGui import (
     QResizeEvent,
     QWheelEvent,
 )
-from PySide6.QtWidgets import QGraphicsTextItem, QWidget
+from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.int_columns import Floats
@@ -51,11 +50,6 @@ _MAX_DOTS = 500
 Otherwise, it shows a line.
 """
 
-_SERVER_COLORS = (
-    "#33608F", "#B5602A", "#3B7D4F", "#9A4A8F", "#555C66", "#1F8590", "#85751F", "#6A5ACD", "#B04A5F",
-)  # fmt: skip
-"""The colors of the servers' lines. They are muted, because bright colors mark terms."""
-
 _ZOOMS = {Qt.Key.Key_Plus: 1.6, Qt.Key.Key_Equal: 1.6, Qt.Key.Key_Minus: 1 / 1.6}
 
 # Qt deletes the plots together with the window. pyqtgraph must not delete them again at exit.
@@ -81,11 +75,9 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window: VisibleTimeRange | None = None
         self.shown: dict[Plot, Panel] = {}
         self._pressed = False
-        self.key = QGraphicsTextItem()
         self.panels = [Panel(plot) for plot in PLOTS]
         for panel in self.panels:
             panel.cell.setParentItem(self.ci)
-        self.key.setParentItem(self.ci)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setAccessibleName(panel_title("plots"))
         self.setToolTip(HINT)
@@ -210,27 +202,11 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._look()
 
     def _arrange(self) -> None:
-        """Give all plots the same width, and put the key of the servers' colors below them."""
-        measures, names = self._measures, []
-        has_servers = any(plot.measure for plot in self.shown)
-        if measures is not None and has_servers and len(measures.servers) <= len(_SERVER_COLORS):
-            names = [
-                f'<b style="color: {server_color(self._theme, place)}">'
-                f"{escape(measures.naming.name(server))}</b>"
-                for place, server in enumerate(sorted(measures.servers))
-            ]
-        self.key.setFont(self.font())
-        self.key.setHtml(" ".join(names))
-        corner = self._buttons.sizeHint()
-        self.key.setTextWidth(self.width() - corner.width() - 10)
-        key_px = self.key.boundingRect().height()
-        fits = key_px <= max(self.height() / 3, corner.height())
-        self.key.setVisible(fits)
-        key_px = max(key_px if fits else 0, corner.height())
-        self.key.setPos(10, self.height() - key_px)
+        """Give all plots the same width, and leave room for the buttons below them."""
+        height = self.height() - self._buttons.sizeHint().height()
         width = (self.width() - 10) / max(len(self.shown), 1)
         for column, panel in enumerate(self.shown.values()):
-            panel.cell.setGeometry(4 + column * width, 0, width, self.height() - key_px)
+            panel.cell.setGeometry(4 + column * width, 0, width, height)
 
     # Handle mouse and keyboard input
 
@@ -367,12 +343,6 @@ _NO_TICKS: list[tuple[float, float]] = []
 _NO_WORDS: list[str] = []
 
 
-def server_color(theme: Theme, place: int) -> str:
-    """Return the color of a server's line. ``place`` counts the servers from 0."""
-    color = _SERVER_COLORS[place % len(_SERVER_COLORS)]
-    return QColor(color).lighter(165).name() if theme.dark else color
-
-
 class _Axis(pg.AxisItem):
     """The vertical axis. If all plotted values are integers, all labels are integers, too."""
 
@@ -442,20 +412,20 @@ class Panel:
     # Draw lines and dots
 
     def draw(self, data: dict[int, tuple[Floats, Floats]], selected: int) -> None:
-        """Draw these lines. If the ``selected`` server has a line, the other lines are pale."""
+        """Draw these lines. Colors mean terms, so only the line of the ``selected`` server is not gray."""
         if data.keys() != self._lines.keys():
             self.clear()
         self.data, theme = data, self._theme
         title = self.plot.title if data else f"{self.plot.title}: not recorded"
         if title != self._label.text:
             self._label.setText(title)
-        for place, (server, (x, y)) in enumerate(data.items()):
+        for server, (x, y) in data.items():
             if server not in self._lines:
                 self._lines[server] = pg.PlotDataItem(connect="finite")
                 self.box.addItem(self._lines[server])
-            color = server_color(theme, place) if server else theme.text
-            if selected in data and server != selected:
-                color = blend(color, theme.surface, 0.75)
+            color = theme.muted if server else theme.text
+            if server and selected in data:
+                color = theme.accent if server == selected else blend(color, theme.surface, 0.5)
             is_long = len(x) > _MAX_DOTS
             has_dots = self.plot.id == "latency" and not is_long
             line = self._lines[server]

@@ -19,7 +19,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.theme.theme import DARK
+from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.panels.plots.data_series import PLOTS
 from raftviz.ui.panels.plots.panel import PlotsView, with_ending
 from raftviz.ui.panels.plots.plot_grid import Panel, PlotGrid
@@ -148,12 +148,11 @@ def test_the_plus_and_minus_keys_zoom(person: Person) -> None:
 
 
 @pytest.mark.slow
-def test_each_server_has_a_color_that_the_key_names(person: Person) -> None:
+def test_the_lines_of_servers_are_gray_because_colors_mean_terms(person: Person) -> None:
     person.press("F6")
     played(person)
 
-    assert len(set(colors(person).values())) == 5
-    assert all(color in canvas(person).key.toHtml() for color in colors(person).values())
+    assert set(colors(person).values()) == {LIGHT.muted.lower()}
 
 
 def colors(person: Person) -> dict[int, str]:
@@ -162,12 +161,14 @@ def colors(person: Person) -> dict[int, str]:
 
 
 @pytest.mark.slow
-def test_only_the_selected_server_keeps_its_color(person: Person) -> None:
+def test_only_the_selected_server_has_the_color_of_a_selection(person: Person) -> None:
     person.press("F6")
     played(person)
     before = colors(person)
     person.press("3")
-    assert colors(person).items() & before.items() == {(3, before[3])}
+    assert [
+        server for server, color in colors(person).items() if color == LIGHT.accent.lower()
+    ] == [3]
     person.press("Esc")
     assert colors(person) == before
 
