@@ -8,7 +8,7 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetricsF, QPainter
 
 from raftviz.core.sim.actions.types import Timeout
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.time_display import SINCE_START
@@ -24,7 +24,7 @@ from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import Pill, Word
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import ActionMark, Arrows, TimelinePicture, legs_in
+from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in
 from raftviz.ui.stage.timeline.shown_messages import election_legs, heartbeats_fit
 
 
@@ -87,7 +87,6 @@ class FixedTimeline:
         marks = (mark for mark in picture.marks if mark.event in self._actions)
         picture = attrs.evolve(
             picture,
-            arrows=_lost_at_obstacle(index, picture),
             marks=tuple(marks),
             # The rest of a winner's timer would look as if a leader had an election timer.
             timers=tuple(attrs.evolve(timer, spare_us=0) for timer in picture.timers),
@@ -157,22 +156,6 @@ def _disk_writes(branch: Branch, head_us: int) -> Iterator[tuple[int, int, int]]
             elif host.id in since_us:
                 yield host.id, since_us.pop(host.id), record.time_us
     yield from ((server, start_us, head_us) for server, start_us in since_us.items())
-
-
-def _lost_at_obstacle(index: TimelineIndex, picture: TimelinePicture) -> Arrows:
-    """Let lost messages end near the server that has crashed, or that is on the smaller side."""
-    arrows, lanes, ends = picture.arrows, picture.lanes, picture.arrows.y1.copy()
-    columns = [index.legs.column(field) for field in ("source", "target", "ended")]
-    for at in (arrows.fate == MessageFate.LOST).nonzero()[0]:
-        source, target, ended = (int(column[arrows.rows[at]]) for column in columns)
-        event = index.branch[ended].event
-        if isinstance(event, Lost) and event.why in ("crashed", "cut"):
-            splits = (split.sides for split in reversed(picture.splits) if split.event <= ended)
-            sizes = {server: len(side) for side in next(splits, ()) for server in side}
-            is_sender = event.why == "cut" and sizes.get(source, NEVER) < sizes.get(target, NEVER)
-            near, far = (source, target) if is_sender else (target, source)
-            ends[at] = lanes.y(near) + lanes.pitch / 4 * (1 if far > near else -1)
-    return attrs.evolve(arrows, y1=ends)
 
 
 def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:

@@ -215,9 +215,12 @@ def arrows(
     x0, x1 = _x(since, scale), _x(until, scale)
     y0, y1 = source + (target - source) * begun, source + (target - source) * covered
     if (lost := take["fate"] == MessageFate.LOST).any():
-        y1[lost] = _between_lanes(y0[lost], source[lost], target[lost], lane_y)
+        legs = zip(
+            *(take[key][lost].tolist() for key in ("source", "target", "ended")), strict=True
+        )
+        y1[lost] = [_obstacle_y(index, lanes, *leg) for leg in legs]
         take["load"][lost] = 0  # a short, thick line would hide its cross
-        # With one length, the lost messages of a broadcast share their cross.
+        # With one length, the messages of a broadcast share their cross at a partition.
         x1[lost] = np.minimum(x1[lost], x0[lost] + _LOST_PX * lanes.unit)
     return Arrows(
         rows,
@@ -233,12 +236,19 @@ def _x(times_us: Ints, scale: TimeScale) -> Floats:
     return (times_us.astype(np.float64) - scale.start_us) / scale.us_per_px
 
 
-def _between_lanes(y: Floats, source: Floats, target: Floats, lane_y: Floats) -> Floats:
-    """Return where lost legs that begin at ``y`` end: between the lanes around ``y``, and so on no server."""
-    middles = (lane_y[:-1] + lane_y[1:]) / 2
-    inside = np.clip(y, np.minimum(source, target) + 1, np.maximum(source, target) - 1)
-    ends: Floats = middles[np.clip(np.searchsorted(lane_y, inside) - 1, 0, len(middles) - 1)]
-    return ends
+def _obstacle_y(index: TimelineIndex, lanes: Lanes, source: int, target: int, ended: int) -> float:
+    """Return where a message ends that the event ``ended`` has lost: just before its receiver.
+
+    A partition stops it where it leaves its sender's side, nearer to the smaller side.
+    """
+    *_, sides = index.splits[bisect_right(index.splits, ended, key=itemgetter(1)) - 1]
+    side_of = {server: side for side in sides for server in side}
+    own, other, step = side_of.get(source), side_of.get(target), 1 if target > source else -1
+    if own and other and own != other:
+        target = next((lane for lane in range(source, target, step) if lane not in own), target)
+        if len(own) < len(other):
+            return lanes.y(target - step) + step * lanes.pitch / 4
+    return lanes.y(target) - step * lanes.pitch / 4
 
 
 def _while_leading(timer: TimerBar, index: TimelineIndex, count: int) -> TimerBar:

@@ -22,6 +22,7 @@ from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
 from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in, timeline_picture
 from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
+from tests.core.sim.worlds import do, led_by
 from tests.ui.worlds import timeline_index
 
 SCALE = TimeScale(start_us=1_000, us_per_px=100, width=800)
@@ -287,13 +288,27 @@ def test_the_arrow_of_a_received_message_connects_both_lanes() -> None:
     assert arrows.y1[arrived] == pytest.approx([LANES.y(t) for t in target[arrived].tolist()])
 
 
-def test_the_arrow_of_a_lost_message_ends_before_it_reaches_another_lane() -> None:
+def test_the_arrow_of_a_lost_message_ends_just_before_its_receiver() -> None:
     world = played(ms(900), loss=0.3)
-    arrows = picture_of(world, index_for(world), CLOSE).arrows
-    heights = np.abs(arrows.y1 - arrows.y0)[arrows.fate == MessageFate.LOST]
+    index = index_for(world)
+    arrows = picture_of(world, index, CLOSE).arrows
+    lost = arrows.fate == MessageFate.LOST
+    receivers = np.array([*map(LANES.y, index.legs.column("target")[arrows.rows[lost]])])
 
-    assert len(heights) > 5
-    assert heights == pytest.approx(LANES.pitch / 2)
+    assert len(receivers) > 5
+    assert abs(receivers - arrows.y0[lost]) == pytest.approx(
+        abs(arrows.y1 - arrows.y0)[lost] + LANES.pitch / 4
+    )
+
+
+def test_a_partition_loses_messages_only_between_its_sides() -> None:
+    world = led_by()
+    do(world, "partition S1 S2 | S3 S4 S5")
+    world.run_until(world.time_us + ms(400))
+    arrows = picture_of(world, index_for(world), CLOSE).arrows
+    ends = arrows.y1[arrows.fate == MessageFate.LOST]
+
+    assert LANES.y(2) < ends.min() <= ends.max() < LANES.y(3)
 
 
 def test_the_arrow_of_a_message_in_flight_ends_at_its_current_position() -> None:
