@@ -15,16 +15,24 @@ def machine_faults(painted, grid, moment):
     commands = {entry.index: entry.command for entry in entries if entry and entry.command}
     effects = _without_repeats(commands)
     repeats = {index: commands[index].client for index in commands.keys() - effects.keys()}
+    seats = _painted_seats(painted)
     for host in moment.state.hosts.values():
         card = [(piece, texts) for server, piece, texts in painted if server == host.id]
         faults = (
-            *_state_faults(card, host, grid, effects),
+            *_state_faults(card, host, grid, effects, seats),
             *_fact_faults(card, host, grid, repeats, moment),
             *_skip_faults(card, host, repeats),
             *_snapshot_faults(card, host, effects),
             *_progress_faults(card, host, moment),
         )
         yield from ((kind, host.id, texts) for kind, texts in faults)
+
+
+def _painted_seats(painted):
+    """Return the numbers of the seats that any card shows."""
+    machines = [texts for _, piece, texts in painted if isinstance(piece.look, MachineLook)]
+    found = [re.match(r"seat (\d+)|(\d+): ", text) for texts in machines for text in texts]
+    return {int(match[1] or match[2]) for match in found if match}
 
 
 def _without_repeats(commands):
@@ -46,7 +54,7 @@ def _says(text, true):
     return true.startswith(text[:-1]) if text.endswith("…") else text == true
 
 
-def _state_faults(card, host, grid, effects):
+def _state_faults(card, host, grid, effects, seats):
     machines = [texts for piece, texts in card if isinstance(piece.look, MachineLook)]
     if len(machines) != (grid.machine is not None and host.status is not CRASHED):
         yield "machine", machines
@@ -64,8 +72,9 @@ def _state_faults(card, host, grid, effects):
         else:
             true = values
         older = len(true) - len(shown)
+        has_column = len(values) >= min(seats, default=1)
         if (
-            bool(shown) != bool(true)
+            bool(shown) != has_column
             or ("…" in texts) != bool(older)
             or not all(map(_says, shown, true[older:]))
         ):

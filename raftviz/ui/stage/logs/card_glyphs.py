@@ -231,7 +231,7 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
         low = _chips(look, room, typeface, is_high=False)
         chips = max(chips, low, key=len)
     if len(chips) < machine.count:
-        first = chips[0][2]
+        first = chips[0][2] if chips else box
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
     for value, (title, text), chip in chips:
         # With a border, a value would look like an entry that is not known as committed.
@@ -252,8 +252,11 @@ def _chips(
     size, values = look.size, [*look.machine.values]
     if look.ahead:
         others = _chips(MachineLook(look.ahead, size), box, typeface, is_high=is_high)
-        seats = {values[-1].seat, *[value.seat for value, _, _ in others]}
-        values = [value for value in values if value.seat in seats or value.is_named]
+        # An older seat below the newest one would look like a disagreement.
+        seats = {value.seat for value, _, _ in others}
+        values = [
+            value for value in values if value.seat in seats or value.is_named or value.is_harmed
+        ]
     rows = 1 if is_high else max(1, int(box.h / (_CHIP_LINE * size)))
     high = box.h if is_high else min(box.h / rows, 1.8 * size)
     while True:

@@ -96,7 +96,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
         frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small, crowded), box)]
         if row.machine and grid.machine:
-            ahead = fullest if row.machine.count > 1 and row.machine != fullest else None
+            ahead = fullest if row.machine.count and row.machine != fullest else None
             frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
         head = ScenePart(tuple, (tuple(frame),))
         body = ScenePart(body_pieces, (row.body, marks[at], shape))

@@ -181,6 +181,18 @@ def test_the_key_names_the_dots_of_heartbeats():
     assert shown(table_with(5, 2), looks.HeartbeatLook)
 
 
+@pytest.mark.parametrize("sold", [1, 2])
+def test_a_single_column_of_seats_has_no_older_seat_of_a_lagging_server(sold):
+    seats = tuple(ValueChip("Ann", seat=seat) for seat in "123")
+    table = with_first_row(table_with(3, 3), machine=MachineView(seats, 3))
+    lagging = replace(table.rows[1], machine=MachineView(seats[:sold], sold))
+    machines = shown(attrs.evolve(table, rows=(table.rows[0], lagging)), looks.MachineLook)
+    assert [fixed_texts(piece.look, 65, 40) for piece in machines] == [
+        ["…", "seat 3", "Ann"],
+        ["…"],
+    ]
+
+
 def test_the_seats_of_a_lagging_server_begin_with_the_same_seat_as_the_others():
     seats = tuple(ValueChip(name, seat=str(at)) for at, name in enumerate(("Ann", "Bob", "Cy"), 1))
     table = table_with(3, 3)
