@@ -57,10 +57,13 @@ def steady_indexes(
     return wide_indexes(room, last, (*asked, *_required(table, last)), wanted)
 
 
-def with_small_snapshot(table: LogsTable, room: ColumnRoom, last: int) -> ColumnRoom:
+def with_small_snapshot(
+    table: LogsTable, room: ColumnRoom, last: int, *, has_note: bool
+) -> ColumnRoom:
     """Return a room whose snapshots leave the most to the tiles. For a conflict, they keep only their index."""
     size, kept = room.size, {*_required(table, last), *_disputed(table)}
-    usual = min(max(room.width / 3, round(_SNAPSHOT_WORD * size)), _SNAPSHOT_TITLE * size)
+    share = room.width / (4 if has_note else 3)
+    usual = min(max(share, round(_SNAPSHOT_WORD * size)), _SNAPSHOT_TITLE * size)
     rest = room.width - full_width(room, kept, last) + room.fold
     least = text_width(f"#{last}", size) + _AROUND_INDEX * size
     return replace(room, fold=min(room.fold, int(max(least, min(usual, rest)))))

@@ -126,7 +126,7 @@ def grid_for(
     marked = _harm_width(table, places, small)
     across = ColumnRoom(left, free, small, fold, tight, term, unused, marked, changes)
     if is_steady and extent.has_snapshot:
-        across = with_small_snapshot(table, across, last)
+        across = with_small_snapshot(table, across, last, has_note=notes > 0)
     logs, whole = _column_contents(table)
     shown: range | tuple[int, ...]
     if scroll[0] is not None:
@@ -319,7 +319,9 @@ def _end_widths(
     if room.needs and room.needs.note:
         spare = free - (_logs_width(table, last) + last * _MOST_SPARE) * size
         return machine, floor(max(spare, room.needs.note * size))
-    note = min(max(free - 8 * column, _NOTE * size), _WIDEST_NOTE * size)
+    # In free play, logs grow without end, and the room for a note is empty most of the time.
+    usual = _SHORT_NOTE if has_steady_tiles(table, room) else _NOTE
+    note = min(max(free - 8 * column, usual * size), _WIDEST_NOTE * size)
     beside_columns = free - _LEAST_COLUMNS * column - ceil(FOLD * size)
     if not prefers_entries and beside_columns >= _SHORT_NOTE * size:
         note = min(note, beside_columns)

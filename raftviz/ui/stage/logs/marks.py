@@ -17,7 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, OutlineLook, Piece
-from raftviz.ui.stage.logs.row_pieces import deleted_box
+from raftviz.ui.stage.logs.row_pieces import deleted_boxes
 from raftviz.ui.stage.model.cards.table import LogsTable
 
 OUTLINE = 3
@@ -127,8 +127,7 @@ def box_of(picked: Picked | None, table: LogsTable, grid: LogGrid) -> Box | None
         log, index = row.body.log, picked.index
         if index > log.snapshot_index and log.term_at(index) == picked.term:
             return grid.cell(index, at)
-        for entry in table.focus.deleted_by(row.server):
+        for entry, box in deleted_boxes(table.focus.deleted_by(row.server), row, grid):
             if (entry.index, entry.term) == (index, picked.term):
-                box = deleted_box(index, log, grid)
-                return box.moved(0, grid.places.tops[at]) if box else None
+                return box.moved(0, grid.places.tops[at])
     return None

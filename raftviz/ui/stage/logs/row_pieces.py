@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from raftviz.core.explain.findings.member_changes import MemberChanges, change_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.secrecy.viewpoint import PREVIOUS
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.entry_tile import (
     Commitment,
     TileLook,
@@ -29,10 +29,17 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.tile_marks import TileMarks
+from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
 from raftviz.ui.stage.model.cards.waits import NotePart
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
+
+_BELOW_TILE = 3
+"""The distance between a tile and the entry that it has replaced, in pixels."""
+
+_TWO_LINES = 2.4
+"""The least height of a tile with its term above its command, as a multiple of the text size."""
 
 
 def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
@@ -98,7 +105,7 @@ def beside_tiles(
 ) -> Iterator[Piece]:
     """Yield the deleted entries, the signs of indexes, and the two lines of a card."""
     size, lines, first, second = grid.shape.small, grid.places.lines, grid.facts, grid.note
-    struck = [*_deleted(deleted, deleted_changes, row.body, grid, marks)]
+    struck = [*_deleted(deleted, deleted_changes, row, grid, marks)]
     yield from struck
     yield from (_pointer(name, index, grid) for name, index in row.pointers)
     taken = [piece.box for piece in struck if piece.box.y]
@@ -116,7 +123,8 @@ def beside_tiles(
             first = first._replace(h=2 * first.h)
         line = FactsLook(facts, size, not lines, grid.room.facts_ink)
         yield Piece(line, widest_span(first, taken))
-    elif lines > 1 and not taken and row.note:  # A long note can use both lines.
+    elif lines > 1 and row.note and all(map(second.touches, taken)):
+        # A long note can use both lines.
         is_long = 0.9 * text_width(" · ".join(row.note.lines), size) > second.w
         if first.w == second.w or (is_long and 2 * first.w > second.w):
             second = first._replace(y=second.y - second.h, h=2 * second.h)
@@ -138,38 +146,56 @@ def widest_span(line: Box, taken: Iterable[Box]) -> Box:
 def _deleted(
     entries: tuple[Entry, ...],
     changes: MemberChanges,
-    body: RowBody,
+    row: LogRow,
     grid: LogGrid,
     marks: TileMarks,
 ) -> Iterator[Piece]:
-    sizes, shown = (grid.shape.size, grid.shape.small), {*grid.indexes}
+    sizes = grid.shape.size, grid.shape.small
+    for entry, box in deleted_boxes(entries, row, grid):
+        has_term, is_no_op = marks.has_terms, entry.content is None
+        change = change_at(changes, entry.index)
+        text = change.labels[0] if change else tile_text(entry)
+        # In one line, the command matters more than the term, which the outline shows.
+        is_low = box.y and box.h < _TWO_LINES * sizes[1]
+        texts = f"t{entry.term}  {text}", text, ""
+        if is_low and text and fitting(texts, sizes[1], box.w - 4) == text:
+            has_term = False
+        is_harmed = entry.index > row.body.log.last_index and entry.index in marks.harmed
+        look = TileLook(
+            entry.term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed
+        )
+        yield Piece(with_change(look, change), box)
+
+
+def deleted_boxes(
+    entries: tuple[Entry, ...], row: LogRow, grid: LogGrid
+) -> Iterator[tuple[Entry, Box]]:
+    """Yield the visible deleted entries with their places. A replaced entry stands below its successor.
+
+    It takes the height of both lines, unless the note would then have no room.
+    """
+    log, shape, first = row.body.log, grid.shape, grid.facts
+    columns = {column.first: column for column in shape.columns if not column.is_fold}
+    high, replaced = min(shape.high, grid.places.gap - _BELOW_TILE), []
     for entry in entries:
-        is_gone = entry.index in shown and body.log.slice(entry.index, entry.index) != (entry,)
-        if is_gone and (box := deleted_box(entry.index, body.log, grid)):
-            has_term, is_no_op = marks.has_terms, entry.content is None
-            change = change_at(changes, entry.index)
-            text = change.labels[0] if change else tile_text(entry)
-            # In the gap, the command matters more than the term, which the outline shows.
-            if (
-                box.y
-                and text
-                and fitting((f"t{entry.term}  {text}", text, ""), sizes[1], box.w - 4) == text
-            ):
-                has_term = False
-            is_harmed = entry.index > body.log.last_index and entry.index in marks.harmed
-            look = TileLook(
-                entry.term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed
-            )
-            yield Piece(with_change(look, change), box)
+        if entry.index in columns and log.slice(entry.index, entry.index) != (entry,):
+            box = shape.tile(columns[entry.index])
+            if entry.index > log.last_index:
+                yield entry, box
+            elif grid.places.gap:
+                replaced.append((entry, box._replace(y=shape.high + _BELOW_TILE, h=high)))
+    beside = widest_span(grid.note, [box for _, box in replaced])
+    has_room = high > first.h and _least_note_width(row, shape.small) <= beside.w
+    for entry, box in replaced:
+        yield entry, box if has_room else box._replace(y=first.y, h=first.h)
 
 
-def deleted_box(index: int, log: Log, grid: LogGrid) -> Box | None:
-    """Return the place of a deleted entry. If another entry has replaced it, it is in the gap below that one."""
-    column, gap = grid.shape.column_of(index), grid.places.gap
-    if column is None or column.is_fold or (index <= log.last_index and not gap):
-        return None
-    box = grid.shape.tile(column)
-    return box if index > log.last_index else box._replace(y=grid.facts.y, h=grid.facts.h)
+def _least_note_width(row: LogRow, size: int) -> float:
+    """Return the width of all that a note says about a harm, or else of its shortest wording."""
+    if row.note is None:
+        return 0
+    *_, shortest = wordings(row.note.lines)
+    return text_width(" · ".join(row.note.lines[: row.note.harm_lines] or shortest), size)
 
 
 def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:

@@ -4,14 +4,16 @@ import attrs
 import pytest
 
 from raftviz.core.sim.staging import Staging
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.pieces import NoteLook
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.cards.waits import AWAITS_RESEND
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
-from tests.ui.stage.logs.tables import moments, now, table_at
+from tests.ui.stage.logs.tables import moments, now, pieces, table_at
 
 pytestmark = pytest.mark.slow
 
@@ -58,6 +60,21 @@ def test_conflicting_tiles_keep_the_usual_width():
 def test_an_overwrite_resizes_no_tile():
     tables = map(table_at, moments(after(*SPLIT, "heal; until S1.last_log_index == 10"))[-30:])
     assert len({grid_for(table, NARROW).cell(6, 0).w for table in tables}) == 1
+
+
+def test_replaced_entries_have_tiles_of_two_lines_beside_the_note():
+    moment = now(after(*SPLIT, "heal; until S1.last_log_term == 2"))
+    struck = [tile for tile in pieces(moment, TileLook, WIDE) if tile.look.is_struck]
+    note = pieces(moment, NoteLook, WIDE)[0]
+    assert len(struck) == 3
+    assert all(tile.box.h > 2 * note.look.size for tile in struck)
+    assert not any(tile.box.touches(note.box) for tile in struck)
+
+
+def test_the_room_for_notes_leaves_a_card_of_one_line_five_entries():
+    grid = grid_after(WIDE._replace(height=250), bookings(6), "compact S1", bookings(6))
+    assert not grid.places.lines
+    assert grid.indexes == [*range(9, 15)]
 
 
 def test_members_on_which_all_agree_stand_only_at_the_leader():

@@ -186,11 +186,11 @@ def test_an_index_has_its_sign_on_its_tile_and_its_name_in_the_first_line():
     assert signs["next_index"].touches(grid.cell(5, 1))
 
 
-def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
+def test_a_narrow_and_low_deleted_entry_shows_its_command_instead_of_its_term():
     moves = 'elect S1 with S2; request "book Dan" to S1; elect S2 with S3; request "book Bob" to S2'
     log = board(moves, "3 machine=seats").moment.state.hosts[1].server.log
     table = table_at(board(moves, "3 machine=seats").moment)
-    grid = grid_for(table, ROOM)
+    grid = grid_for(table, ROOM._replace(height=260))
     shape = replace(grid.shape, columns=(grid.shape.columns[0]._replace(w=40),))
     grid = replace(grid, shape=shape)
     tile, *_ = beside_tiles(table.rows[1], (log[1],), grid, TileMarks())

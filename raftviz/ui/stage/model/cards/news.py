@@ -20,6 +20,7 @@ from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck
 from raftviz.ui.stage.model.cards.focus import LogsFocus
 from raftviz.ui.stage.model.cards.notes import SPARE_VOTE, Lines
 from raftviz.ui.stage.model.cards.vote_notes import vote_lines
+from raftviz.ui.stage.model.cards.waits import NotePart
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.tallies import LABELS
 
@@ -34,7 +35,10 @@ def news_of(
     for deletion in focus.deletions:
         lines = (f"{deletion.verb} {entries_words(deletion.entries)}",)
         if state.tells(("note", lines)):
-            news[deletion.server] = lines
+            count = counted(len(deletion.entries), "entry")
+            is_quoted = state.kept.has(("note", lines))
+            shorter = () if is_quoted else (f"{deletion.verb} {count}", deletion.verb)
+            news[deletion.server] = (NotePart(*lines, *shorter),)
     if election is None:
         return news
     present = dict(_votes(state, election))
