@@ -36,12 +36,22 @@ from raftviz.ui.stage.model.state import StageState
 
 HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
 
+FIELDS_HINT, DROP_HINT = "Click to see its fields", "Drag it off its lane to drop it"
+
 
 def item_lines(state: StageState, time_us: float, picked: selection.Picked) -> str:
     """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
     if state.moment.secrecy.hides_cluster:
         return str(_seen_lines(state.moment, picked))
     return visible_text(_all_lines(state, time_us, picked), state)
+
+
+def message_tip(state: StageState, time_us: float, flight: Flight, *, can_drop: bool) -> str:
+    """Return the tooltip of a message that the user can select. It leaves the fields to *Selection*."""
+    moment = state.moment
+    facts = flight_title(flight, moment.naming), _arrival_words(moment, flight, time_us)
+    hints = (FIELDS_HINT, DROP_HINT) if can_drop else (FIELDS_HINT,)
+    return "\n".join((visible_text(joined("\n", facts), state), *hints))
 
 
 def item_details(state: StageState, time_us: float, picked: selection.Picked) -> list[str]:
@@ -191,10 +201,7 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]
     flight = moment.branch.flights(moment.count).get(number)
     if flight is not None:
         yield from _message_lines(flight, moment)
-        if isinstance(flight, HeldFlight):
-            yield "held until you release, deliver or drop the message"
-        else:
-            yield _arrival_words(moment, flight, time_us)
+        yield _arrival_words(moment, flight, time_us)
         return
     ending = moment.branch.ending_of(number)
     event = moment.branch[ending].event if ending is not None else None
@@ -205,6 +212,8 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]
 
 def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
     """If it is known when a message in flight arrives, return a text with this time."""
+    if isinstance(flight, HeldFlight):
+        return "held until you release, deliver or drop the message"
     if flight.lost_why == "untold":
         return "the recording does not say whether the message arrives"
     if flight.lost_us is not None and not moment.secrecy.hides_conclusions:

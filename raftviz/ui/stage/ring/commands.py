@@ -23,7 +23,7 @@ def _moment(context: AppContext) -> Moment:
 def action_command(
     kind: type[acts.Action],
     names: tuple[str, str, str],
-    key: str,
+    keys: str,
     about: str,
     unselected: acts.Action | None = None,
     hint: str = "",
@@ -31,7 +31,8 @@ def action_command(
 ) -> WindowCommand:
     """Return the command that takes the offer with the same id.
 
-    ``names`` are the id, the title and the group. If no server is selected, it performs ``unselected``.
+    ``names`` are the id, the title and the group. Spaces separate the ``keys``.
+    If no server is selected, it performs ``unselected``.
     An offer says itself why it is not possible. Without an offer, the user sees ``hint``.
     """
     id_, title, group = names
@@ -54,8 +55,8 @@ def action_command(
         offer = context.controller.offer(id_)
         return offer.title if offer and not offer.is_group else title
 
-    keys, fields = (key,) if key else (), {"says": says, **fields}
-    return WindowCommand(id_, title, group, keys, about, run, can, acts=(kind,), **fields)
+    shortcuts, fields = tuple(keys.split()), {"says": says, **fields}
+    return WindowCommand(id_, title, group, shortcuts, about, run, can, acts=(kind,), **fields)
 
 
 def naming_server(text: str, otherwise: str) -> Says:
@@ -338,7 +339,7 @@ MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.controller.select_next_message(-1),
     ),
     action_command(
-        acts.Drop, ("drop", "Drop", "Message"), "D",
+        acts.Drop, ("drop", "Drop", "Message"), "D Delete",
         "Remove the selected message, so that it never arrives.",
     ),
     action_command(

@@ -3,12 +3,14 @@
 from functools import partial
 
 from PySide6 import QtGui
-from PySide6.QtCore import QEvent, QPoint, QPointF, QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QPoint, QPointF, QRectF, QSize, Qt, Signal
 
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import (
     Picked,
+    PickedClient,
+    PickedMessage,
     PickedServer,
     server_of,
 )
@@ -25,9 +27,10 @@ from raftviz.ui.base.theme.primitives import (
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.model.tooltips import item_details, item_lines, rules_lines
+from raftviz.ui.stage.model.tooltips import item_details, item_lines, message_tip, rules_lines
 from raftviz.ui.stage.offer_menu import offer_menu
 from raftviz.ui.stage.ring.display import RingDisplay
+from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.screen_reader_text import described_signs
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 from raftviz.ui.stage.ring.touch.pointer import PointerInput
@@ -117,7 +120,7 @@ class ClusterCanvas(RingDisplay):
         ):
             event.accept()
             return True
-        return show_tooltip(self, event, self.tip_at) or super().event(event)
+        return show_tooltip(self, event, self.tip_at, self._receiver_at) or super().event(event)
 
     def tip_at(self, where: QPointF) -> str:
         """Return the tooltip of the object at a point of the widget, or "" for an empty area."""
@@ -127,7 +130,21 @@ class ClusterCanvas(RingDisplay):
         if self._is_on_rules(where):
             return "\n".join((*rules_lines(state.moment), "Click to choose which bugs are enabled"))
         found = self.picked_at(where)
+        if isinstance(found, PickedMessage) and not self.only_answers:
+            flight = state.cluster.flights[found.flight_id]
+            can_drop = self.pointer.draggable(found) is not None
+            return message_tip(state, self._time_us, flight, can_drop=can_drop)
         return self.answers.words(found, item_lines(state, self._time_us, found)) if found else ""
+
+    def _receiver_at(self, where: QPointF) -> QRectF | None:
+        """Return the area of the server or client to which the message at a point travels."""
+        picture = self.picture
+        sign = picture.sign(self.picked_at(where)) if picture else None
+        if picture is None or not isinstance(sign, MessageSign):
+            return None
+        target = sign.way.look.target
+        receiver = picture.sign(PickedServer(target) if target > 0 else PickedClient(target))
+        return QRectF(*receiver.box) if receiver else None
 
     @guarded
     def mousePressEvent(self, event: QtGui.QMouseEvent) -> None:

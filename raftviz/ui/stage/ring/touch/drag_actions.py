@@ -13,6 +13,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.stage.model.tooltips import DROP_HINT
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 
@@ -47,7 +48,7 @@ def drag_effect(
     flight, sign = moment.state.flights.get(dragged.flight_id), picture.message(dragged.flight_id)
     if flight and sign and _is_far(path) and sign.lane.distance(path.x2, path.y2) > _NEAR_START:
         return DragEffect("Release to drop the message", Drop(selector_of(flight)))
-    return DragEffect("Drag it off its lane to drop it")
+    return DragEffect(DROP_HINT)
 
 
 def _is_far(path: LineSegment) -> bool:

@@ -70,7 +70,7 @@ class PointerInput(QObject):
         """Whether the user holds the mouse button down."""
         return self._press is not None
 
-    def _draggable(self, found: Picked | None) -> effects.Draggable | None:
+    def draggable(self, found: Picked | None) -> effects.Draggable | None:
         """Return the object that moves if the user drags ``found``. A vote moves its candidate."""
         moment = self._canvas.moment
         if moment is None or self._canvas.only_answers:
@@ -91,7 +91,7 @@ class PointerInput(QObject):
         if canvas.only_answers:
             show_clickable(canvas, canvas.answers.point_at(found))
             return
-        if self._draggable(found):
+        if self.draggable(found):
             canvas.setCursor(Qt.CursorShape.OpenHandCursor)
         else:
             show_clickable(canvas, is_clickable or found is not None)
@@ -105,11 +105,11 @@ class PointerInput(QObject):
         """Take hold of the object at a point, or of the marked message that has moved on from there."""
         found = self._canvas.picked_at(at)
         is_missed = found is None or isinstance(found, PickedLink | PickedMessage)
-        if is_missed and isinstance(self._draggable(self._hovered), PickedMessage):
+        if is_missed and isinstance(self.draggable(self._hovered), PickedMessage):
             found = self._hovered
         can_draw = not isinstance(found, PickedServer | PickedClient | PickedMessage)
         can_draw |= isinstance(found, PickedMessage) and self._canvas.planner.is_active
-        self._press = _Press(at, found, self._draggable(found), can_draw)
+        self._press = _Press(at, found, self.draggable(found), can_draw)
         self.held.emit(True)  # noqa: FBT003 - a signal has no keywords
 
     def move(self, at: QPointF) -> None:

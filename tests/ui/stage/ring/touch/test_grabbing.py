@@ -1,8 +1,10 @@
 """What the ring draws can be grabbed, with the mouse alone."""
 
 import pytest
-from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
+from PySide6.QtGui import QHelpEvent
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
@@ -10,6 +12,10 @@ from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.messages import RequestVoteResponse
+from raftviz.teaching.lessons.model.pointers import read_pointer
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.tooltips import DROP_HINT, FIELDS_HINT
+from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 pytestmark = pytest.mark.slow
@@ -65,6 +71,43 @@ def test_two_clicks_drop_a_fresh_vote(person: Person) -> None:
     person.click_offer("drop")
     (lost,) = flights_of(person, Lost)
     assert (lost.source, type(lost.message)) == (vote.way.look.source, RequestVoteResponse)
+
+
+def test_the_delete_key_drops_the_selected_message(person: Person) -> None:
+    vote = fresh_vote(person)
+    click(person, vote.x, vote.y)
+    person.press("Delete")
+    assert vote.id not in person.state.flights
+
+
+def test_the_tooltip_of_a_message_has_hints_instead_of_fields(person: Person) -> None:
+    vote = fresh_vote(person)
+    lines = person.window.canvas.tip_at(QPointF(vote.x, vote.y)).splitlines()
+    assert lines[2:] == [FIELDS_HINT, DROP_HINT]
+
+
+def test_the_tooltip_of_a_message_does_not_cover_its_receiver(person: Person) -> None:
+    person.window.controller.dispatch(acts.Timeout(1))
+    while not drawn(person):
+        person.click_button("step")
+    canvas = person.window.canvas
+    for sign in drawn(person):
+        at = QPointF(*sign.lane.at(0.8)).toPoint()
+        QApplication.sendEvent(canvas, QHelpEvent(QEvent.Type.ToolTip, at, canvas.mapToGlobal(at)))
+        tip = next(
+            widget
+            for widget in QApplication.topLevelWidgets()
+            if widget.inherits("QTipLabel") and widget.isVisible()
+        )
+        covered = Box(*canvas.mapFromGlobal(tip.pos()).toTuple(), tip.width(), tip.height())
+        tip.close()
+        assert not covered.touches(canvas.picture.server(sign.way.look.target).box)
+
+
+def test_a_quote_without_the_candidate_points_at_vote_requests(person: Person) -> None:
+    while not drawn(person):
+        person.click_button("step")
+    assert len(pointed_places(read_pointer("text:vote?", 5), person.window.stage)) == 4
 
 
 def test_dragging_a_fresh_vote_drops_it(person: Person) -> None:
