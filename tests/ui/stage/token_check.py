@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED
+from raftviz.core.sim.links.partition import groups_of
 from raftviz.raft import messages as raft
 from raftviz.ui.stage.ring.lanes import tokens_have_words
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -42,7 +43,12 @@ def _faults(face, flight, moment, has_words) -> Iterator[str]:
         if heartbeat and getattr(heartbeat, "entries", True):
             yield "dot"
     else:
-        yield from _content_faults(face, message, request, moment, has_words)
+        is_isolated = any(
+            {*group} in ({flight.source}, {flight.target})
+            for group in groups_of(tuple(moment.state.hosts), moment.network)
+        )
+        is_small = is_isolated and isinstance(message, raft.PreVoteRequest) and not face.text
+        yield from _content_faults(face, message, request, moment, has_words and not is_small)
 
 
 def _content_faults(face, message, request, moment, has_words) -> Iterator[str]:
@@ -131,8 +137,15 @@ def _expected(message, request, moment) -> tuple[str, set[str] | None]:
         case raft.ClientRequest() | raft.ClientResponse():
             found = "", None
         case _:
-            found = "", {_REQUESTS[type(message)]}
+            found = "", _request_texts(message)
     return found
+
+
+def _request_texts(message) -> set[str]:
+    texts = {_REQUESTS[type(message)]}
+    if isinstance(message, raft.RequestVoteRequest):
+        texts.add(f"vote S{message.candidate_id}?")
+    return texts
 
 
 def _is_client_text(text, message) -> bool:

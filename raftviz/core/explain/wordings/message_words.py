@@ -50,6 +50,8 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     is_uncertain: bool = False
     is_refusal_by_term: bool = False
     changes: MemberChanges = ()
+    long_label: str = ""
+    """What the token says instead of ``label`` on a ring with enough room."""
 
     @property
     def fields(self) -> tuple[str, ...]:

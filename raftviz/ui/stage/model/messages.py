@@ -6,12 +6,15 @@ A crowded ring has no room for words. Its messages get none, which saves most of
 from typing import NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
+from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, MessageWords, stage_words
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import message_name
 from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
@@ -22,6 +25,9 @@ UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
 
 ROUTINE_SHAPES = frozenset({"dot", "accepted"})
 """Without words, messages of these shapes count as heartbeats."""
+
+_LONGEST_CANDIDATE = 4
+"""A recording can have longer names of servers, for which a token has no room."""
 
 
 class MessageState(msgspec.Struct, frozen=True, gc=False, eq=False):
@@ -41,6 +47,8 @@ class MessageState(msgspec.Struct, frozen=True, gc=False, eq=False):
     since_us: int
     progress: float
     rate: float
+    has_passed_tear: bool = False
+    """Whether a partition came too late to stop it. Its lane then begins at the tear."""
     burst: int | None = None
     """The number of events before its burst, if it belongs to one."""
     before_hold: "MessageState | None" = None
@@ -84,19 +92,51 @@ def message_state(
     if has_words:
         has_terms = "terms" in state.details
         words = stage_words(state.moment, flight, has_terms=has_terms)
+        sender = state.moment.naming.name(flight.source)
+        if shape == "vote" and len(sender) <= _LONGEST_CANDIDATE:
+            words = replace(words, long_label=f"vote {sender}?")
         is_tagged = has_terms and has_tag(state, flight, receiver)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
-    link, scale = (flight.source, flight.target), 1.0
+    link, start, scale = (flight.source, flight.target), 0.0, 1.0
     # A cut lane ends at the barrier, which the message reaches when it is lost.
     is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)
     if is_cut and sent.lost_us is not None:
         scale = 1 / max(0.01, sent.position(sent.lost_us))
+    if has_passed := sent.lost_us is None and _is_torn(state, *link):
+        start, scale = CUT_PLACE, 1 / (1 - CUT_PLACE)
     term = 0 if "term" in flight.unknown else getattr(flight.message, "term", 0)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
     rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0
-    motion = since, scale * (flight.progress if span > 0 else 1.0), scale * rate
-    return MessageState(flight.id, link, shape, term, words, is_tagged, is_held, is_cut, *motion)
+    motion = since, scale * ((flight.progress if span > 0 else 1.0) - start), scale * rate
+    return MessageState(
+        flight.id, link, shape, term, words, is_tagged, is_held, is_cut, *motion, has_passed
+    )
+
+
+def _is_torn(state: StageState, source: Address, target: Address) -> bool:
+    """Return whether the tear of a real partition runs between two servers."""
+    setting = state.setting
+    if not setting.ring_groups or setting.is_planned or min(source, target) < 0:
+        return False
+    are_apart = setting.side_number(source) != setting.side_number(target)
+    return are_apart and setting.network.is_cut(source, target)
+
+
+def faint_messages(state: StageState, subject: SentenceSubject) -> set[int]:
+    """Return the ids of the messages in flight that do not belong to the wave of a subject.
+
+    A message belongs to it if the wave has sent it, or has received another message of the same broadcast.
+    """
+    moment = state.moment
+    if not subject.wave or subject.wave[-1] >= moment.count or moment.secrecy.hides_marks:
+        return set()
+    records = [moment.branch[number] for number in subject.wave]
+    sent = {flight.id for record in records for flight in record.flights}
+    events = (record.event for record in records)
+    broadcasts = {event.flight.cause for event in events if isinstance(event, Delivered | Lost)}
+    flights = state.cluster.flights.values()
+    return {flight.id for flight in flights if flight.cause not in broadcasts} - sent
 
 
 def shown_messages(state: StageState, messages: list[MessageState]) -> list[MessageState]:

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.messages import lost_message
+from raftviz.ui.stage.model.messages import faint_messages, lost_message
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
@@ -51,7 +51,10 @@ class RingPictures:
             traffic = self._tracker.traffic(frame.state, has_words=plan.has_labels)
             ways = self._planner.ways(plan, traffic)
             lost = lost_message(frame.state, frame.subject.number, has_words=plan.has_labels)
-            self._scene = RingScene(plan, ring, ways, lost, marks, is_still=frame.is_still)
+            faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()
+            self._scene = RingScene(
+                plan, ring, ways, lost, marks, faint=faint, is_still=frame.is_still
+            )
             self._of = of
         return self._scene.picture(frame.time_us, frame.clock, reduced_motion=reduced_motion)
 

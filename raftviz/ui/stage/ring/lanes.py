@@ -36,6 +36,9 @@ _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 _ROOM_FOR_FIVE = 13.0
 """The usual cluster needs a little less, so that it has words beside its tallies in a window of 1280×720."""
 
+_ROOM_FOR_NAMES = 16.0
+"""If neighbors are closer, the requests of rivals would cover each other with their long labels."""
+
 _STEPS = 32
 """The number of parts into which a search divides a lane."""
 
@@ -79,6 +82,10 @@ class Lane(NamedTuple):
         """Return the beginning of the lane, up to a position."""
         return Lane(self.x1, self.y1, *LineSegment(*self[:4]).at(part), *self.at(part))
 
+    def after(self, part: float) -> "Lane":
+        """Return the rest of the lane, from a position."""
+        return Lane(*self.at(part), *LineSegment(*self[2:]).at(part), self.x2, self.y2)
+
     def points(self, steps: int) -> list[tuple[float, float]]:
         """Return ``steps + 1`` points, from the start to the end."""
         return [self.at(step / steps) for step in range(steps + 1)]
@@ -121,13 +128,30 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
     return lane.until(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
 
 
+def lane_in(area: SideArea, lane: Lane) -> Lane:
+    """Return the end of a lane, from the tear at which it enters the area of its receiver."""
+    parts = (step / 100 for step in range(99, 0, -1))
+    return lane.after(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
+
+
 def tokens_have_words(plan: RingLayout) -> bool:
     """Return whether tokens have words. The sizes of the ring and of the cluster decide this."""
     # Words are worth an occasional overlap, so six and seven servers are measured like five.
     count = 5 if len(plan.servers) in (6, 7) else len(plan.servers)
-    apart = 2 * sqrt(plan.ring.a * plan.ring.b) * sin(pi / max(2, count))
     room = _ROOM_FOR_FIVE if len(plan.servers) == 5 else _ROOM_FOR_WORDS + _ROOM_PER_SERVER * count
-    return count <= 2 or apart >= room * token_font(plan)
+    return count <= 2 or _neighbor_distance(plan, count) >= room
+
+
+def has_long_labels(plan: RingLayout) -> bool:
+    """Return whether tokens name their candidate. In the usual cluster, they do whenever they have words."""
+    count = len(plan.servers)
+    has_room = count == 5 or _neighbor_distance(plan, count) >= _ROOM_FOR_NAMES
+    return has_room and tokens_have_words(plan)
+
+
+def _neighbor_distance(plan: RingLayout, count: int) -> float:
+    """Return how far ``count`` servers would be apart on the ring, in text sizes."""
+    return 2 * sqrt(plan.ring.a * plan.ring.b) * sin(pi / max(2, count)) / token_font(plan)
 
 
 @lru_cache(maxsize=256)
@@ -142,6 +166,8 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
         return 1.4 * plan.token
     (ux, uy), font = line.direction, token_font(plan)
     wide, high, share = (2.1, 0.95, 0.19) if tokens_have_words(plan) else (0.95, 0.95, 0.13)
+    if has_long_labels(plan):
+        wide = 2.6
     most = max(high * font, share * dist(line[:2], line[2:]))
     return min(most, font * (wide * abs(uy) + high * abs(ux)))
 
@@ -284,7 +310,9 @@ def free_stretch(
         if plan.is_free(box) and not any(map(box.touches, barred))
     ]
     if area:
-        free = [at for at in free if area.surrounds(boxes[at])] or free[:1]
+        is_leaving = area.faces(lane.at(0))
+        farthest_from_tear = free[:1] if is_leaving else free[-1:]
+        free = [at for at in free if area.surrounds(boxes[at])] or farthest_from_tear
     clear = [at for at in free if hypot(*boxes[at].distances(*lane[4:])) > 1.5 * plan.token]
 
     def room(at: int) -> float:
@@ -292,7 +320,10 @@ def free_stretch(
 
     if len(clear) < _STEPS / 4 or boxes[clear[0]].touches(boxes[clear[-1]]):
         clear = free or [max(range(_STEPS + 1), key=room)]
-    elif len(clear) > _STEPS / (3 if tokens_have_words(plan) else 2):
+        can_start_later = has_long_labels(plan) and len(clear) > _STEPS / 3
+    else:
+        can_start_later = len(clear) > _STEPS / (3 if tokens_have_words(plan) else 2)
+    if can_start_later:
         # A step stops when a token has just been sent, and its sender has an outline then.
         clear = [*dropwhile(lambda at: room(at) < plan.reach + 1, clear)] or clear
     runs = (

@@ -57,6 +57,7 @@ class MessageFace(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     tag: str = ""
     is_routine: bool = False
     is_held: bool = False
+    is_faint: bool = False
 
     @property
     def is_dot(self) -> bool:
@@ -195,8 +196,9 @@ class LaneSign(NamedTuple):
     lane: Lane
     face: MessageFace
     size: float
+    is_cut: bool = False
     uncut: Lane | None = None
-    """If the lane ends at a barrier, the whole lane up to the receiver."""
+    """If a single link is cut, the whole lane up to the receiver. No line crosses the tear of a partition."""
 
     @property
     def box(self) -> Box:
@@ -213,7 +215,7 @@ class LossSign(NamedTuple):
 
     def clear_of(self, tokens: Sequence[MessageSign]) -> "LossSign":
         """Return the cross at the nearest place where it touches no token. At a barrier, it stays."""
-        if self.lane.uncut:
+        if self.lane.is_cut:
             return self
         taken = [token.box.grown(2 * self.lane.size, 2 * self.lane.size) for token in tokens]
         places = sorted((at / 20 for at in range(2, 18)), key=lambda at: abs(at - self.place))

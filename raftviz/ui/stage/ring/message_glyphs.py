@@ -42,10 +42,19 @@ _QUESTION_MARK = (
     ((0, 0.56), (0, 0.58)),
 )
 
+_FAINT_FILL, _FAINT_LINE, _FAINT_INK = 0.18, 0.45, 0.8
+"""The share of its colors that a faint message keeps. Its words must stay legible."""
 
-def line_color(color: int, theme: Theme) -> str:
+
+def line_color(color: int, theme: Theme, *, is_faint: bool = False) -> str:
     """Return the color of a token's outline and nose."""
-    return theme.term(color).line if color else theme.muted
+    line = theme.term(color).line if color else theme.muted
+    return blend(theme.surface, line, _FAINT_LINE) if is_faint else line
+
+
+def _faint_colors(fill: str, theme: Theme) -> tuple[str, str]:
+    """Return the fill and the ink of a faint token or tile."""
+    return blend(theme.surface, fill, _FAINT_FILL), blend(theme.surface, theme.text, _FAINT_INK)
 
 
 def corner_of(face: MessageFace) -> float:
@@ -58,8 +67,12 @@ def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
     fill, ink, colors, font = theme.surface, theme.text, theme.term(face.color), face.font
     if face.is_request:
         fill, ink = (colors.solid, colors.on_solid) if face.color else (theme.muted, theme.surface)
+    if face.is_faint:
+        fill, ink = _faint_colors(fill, theme)
     body = rounded(Box.around(0, 0, face.half_w, face.half_h), corner_of(face))
-    outline = round_stroke(line_color(face.color, theme), 1.4 * theme.stroke)
+    outline = round_stroke(
+        line_color(face.color, theme, is_faint=face.is_faint), 1.4 * theme.stroke
+    )
     yield Figure(body, outline, fill)
     left, right = -face.half_w, face.half_w
     if face.is_held:
@@ -71,7 +84,8 @@ def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
         half = part_width(face.tag, font) / 2
         tag = Box.around(right - half, 0, half, face.half_h)
         yield Figure(rounded(tag, corner_of(face)), outline, theme.surface)
-        yield typeface.around(face.tag, (right - half, 0), font, outline.color, bold=True)
+        tag_ink = ink if face.is_faint else outline.color
+        yield typeface.around(face.tag, (right - half, 0), font, tag_ink, bold=True)
         right -= 2 * half
     if face.mark:
         yield _mark(face, left + 0.85 * font if face.text else (left + right) / 2, ink)
@@ -87,6 +101,8 @@ def _tiles(face: MessageFace, center: float, theme: Theme, typeface: Typeface) -
     for (text, color), wide in zip(face.tiles, widths, strict=True):
         colors = theme.term(color)
         fill, ink = (colors.fill, colors.on_fill) if color else (theme.surface, theme.text)
+        if face.is_faint:
+            fill, ink = _faint_colors(fill, theme)
         box = Box.around(x + wide / 2, 0, wide / 2 - 0.7, face.half_h - 1.5 if text else wide / 2)
         yield Figure(rounded(box, 0.2 * face.font), fill=fill)
         if text:
@@ -105,7 +121,9 @@ def _mark(face: MessageFace, x: float, ink: str) -> Figure:
     return Figure(contour, round_stroke(ink, 0.21 * size))
 
 
-def nose(color: int, size: float, turn: float, theme: Theme, _: Typeface) -> Drawing:
+def nose(
+    color: int, size: float, turn: float, theme: Theme, _: Typeface, *, is_faint: bool = False
+) -> Drawing:
     """Draw a triangle around (0, 0) that points in the direction ``turn``. The token covers its base."""
     dx, dy = size * cos(turn), size * sin(turn)
     corners = (
@@ -113,7 +131,7 @@ def nose(color: int, size: float, turn: float, theme: Theme, _: Typeface) -> Dra
         (-0.6 * dx - 0.8 * dy, -0.6 * dy + 0.8 * dx),
         (-0.6 * dx + 0.8 * dy, -0.6 * dy - 0.8 * dx),
     )
-    yield Figure(polygon(corners), fill=line_color(color, theme))
+    yield Figure(polygon(corners), fill=line_color(color, theme, is_faint=is_faint))
 
 
 def fields(sign: FieldsSign, theme: Theme, typeface: Typeface) -> Drawing:
@@ -138,7 +156,8 @@ def loss(sign: LossSign, theme: Theme) -> Drawing:
 @lru_cache(maxsize=256)
 def lane_pen(sign: LaneSign, theme: Theme) -> Stroke:
     """Return the stroke of a lane. That of a heartbeat is quieter."""
-    color, is_dot = line_color(sign.face.color, theme), sign.face.is_dot
+    color = line_color(sign.face.color, theme, is_faint=sign.face.is_faint)
+    is_dot = sign.face.is_dot
     width = max(1.0, (0.12 if is_dot else 0.17) * sign.size) * theme.stroke
     return round_stroke(blend(theme.surface, color, 0.4 if is_dot else 0.75), width)
 
@@ -156,8 +175,8 @@ def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
 
 def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
-    if sign.uncut:
-        if not sign.face.is_dot:
+    if sign.is_cut:
+        if sign.uncut and not sign.face.is_dot:
             # A pale line shows for which server the message was meant.
             pale = blend(theme.surface, theme.muted, 0.35)
             yield Figure(curve(sign.uncut), round_stroke(pale, theme.stroke))

@@ -30,6 +30,7 @@ def way_of(plan: RingLayout, message: MessageState, tallies: tuple[Box, ...] | N
         has_tag=message.has_tag,
         is_held=message.is_held,
         is_cut=message.is_cut,
+        has_passed_tear=message.has_passed_tear,
         tallies=tallies,
     )
     return Way(message.id, look, message.since_us, message.progress, message.rate)
@@ -37,8 +38,9 @@ def way_of(plan: RingLayout, message: MessageState, tallies: tuple[Box, ...] | N
 
 def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
     """Return the lane of a message."""
-    uncut = lane_of(plan, look.source, look.target) if look.is_cut else None
-    return LaneSign(look.lane, look.token, plan.token, uncut)
+    link = look.source, look.target
+    uncut = lane_of(plan, *link) if look.is_cut and not plan.are_apart(*link) else None
+    return LaneSign(look.lane, look.token, plan.token, look.is_cut, uncut)
 
 
 def loss_sign(plan: RingLayout, lost: LostMessage) -> LossSign:

@@ -6,7 +6,7 @@ To appear on shared pages, a new kind of symbol also needs a place in
 ``ui/teaching/share/diagram_tracks.py``.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 
 from msgspec.structs import replace
 
@@ -37,6 +37,7 @@ from raftviz.ui.stage.ring.message_layout import (
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
 from raftviz.ui.stage.ring.tally_layout import tally_signs
+from raftviz.ui.stage.ring.token_faces import faint_look
 
 _CROWD = 40
 """More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
@@ -56,12 +57,14 @@ class RingScene:
         lost: LostMessage | None,
         marks: Marks,
         *,
+        faint: Set[int],
         is_still: bool,
     ) -> None:
         self._ring, self._is_still = ring, is_still
         self._still = still_parts(plan, ring, marks)
         self._loss = loss_sign(plan, lost) if lost else None
-        self._sort(plan, ways, _named_messages(ways, ring, marks))
+        named = _named_messages(ways, ring, marks)
+        self._sort(plan, _with_faint(ways, faint - named) if faint else ways, named)
 
     def picture(
         self, time_us: float, clock: MotionClock, *, reduced_motion: bool
@@ -129,6 +132,12 @@ class RingScene:
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy
             yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
+
+
+def _with_faint(ways: Sequence[Way], faint: Set[int]) -> list[Way]:
+    """Make the messages with these ids faint, and put them below the others."""
+    below = [replace(way, look=faint_look(way.look)) for way in ways if way.flight_id in faint]
+    return below + [way for way in ways if way.flight_id not in faint]
 
 
 def _named_messages(ways: Sequence[Way], ring: RingState, marks: Marks) -> frozenset[int]:

@@ -128,20 +128,19 @@ def message(face: MessageFace) -> Shape:
 
 
 @lru_cache(maxsize=1024)
-def _nose(color: int, size: float, heading: int) -> Shape:
-    draw = partial(message_glyphs.nose, color, size, 2 * pi * heading / _HEADINGS)
-    return Shape(("nose", color, size, heading), 2 * size + 2, 2 * size + 2, draw)
+def _nose(color: int, size: float, heading: int, *, is_faint: bool) -> Shape:
+    draw = partial(
+        message_glyphs.nose, color, size, 2 * pi * heading / _HEADINGS, is_faint=is_faint
+    )
+    return Shape(("nose", color, size, heading, is_faint), 2 * size + 2, 2 * size + 2, draw)
 
 
 def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Placed:
     """Return the nose of a token, where the lane leaves the token. Its position is relative to the token."""
     (dx, dy), high = lane.direction(place), face.half_h
     away = 0.45 * high + min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
-    return (
-        _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi))),
-        away * dx,
-        away * dy,
-    )
+    heading = round(atan2(dy, dx) * _HEADINGS / (2 * pi))
+    return _nose(face.color, high, heading, is_faint=face.is_faint), away * dx, away * dy
 
 
 def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
@@ -252,7 +251,8 @@ def arrowhead(sign: LaneSign) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
     box = sign.box if sign.uncut else box
-    key = "head", sign.lane, sign.face.color, sign.face.is_dot, sign.uncut
+    face = sign.face
+    key = "head", sign.lane, face.color, face.is_dot, face.is_faint, sign.is_cut, sign.uncut
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 

@@ -5,6 +5,7 @@ from functools import lru_cache
 from itertools import groupby
 from math import ceil, inf
 
+import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.findings.member_changes import MemberChanges, change_at
@@ -17,8 +18,14 @@ from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.messages import ROUTINE_SHAPES, UNKNOWN_REQUEST
-from raftviz.ui.stage.ring.lanes import free_stretch, lane_of, tokens_have_words
-from raftviz.ui.stage.ring.layout_types import RingLayout, token_font
+from raftviz.ui.stage.ring.lanes import (
+    free_stretch,
+    has_long_labels,
+    lane_in,
+    lane_of,
+    tokens_have_words,
+)
+from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, token_font
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageMark, TokenTile
 from raftviz.ui.stage.ring.tally_places import tally_room
 
@@ -116,6 +123,7 @@ def message_look(
     has_tag: bool = False,
     is_held: bool = False,
     is_cut: bool = False,
+    has_passed_tear: bool = False,
     tallies: tuple[Box, ...] | None = None,
 ) -> MessageLook:
     """Return the token and the lane of a message. In a diagram without labels, it has no ``words``.
@@ -124,12 +132,16 @@ def message_look(
     clear of the places where tallies are expected.
     """
     lane, font = lane_of(plan, *link, is_cut=is_cut), token_font(plan)
+    # A token stays on one side, so that it never seems to cross the partition.
+    area = plan.side_of(link[0]) if is_cut and plan.are_apart(*link) else None
+    if has_passed_tear and (area := plan.side_of(link[1])):
+        lane = lane_in(area, lane)
     if words is None:
         plain = MessageWords("", is_routine=shape in ROUTINE_SHAPES)
         size = 1.4 * plan.token if plain.is_routine else max(7.0, 1.4 * plan.token)
         face = token_face(shape, term, plain, size, is_small=True)
         return MessageLook(*link, shape, lane, with_badges(face, is_held=is_held), is_cut)
-    face = token_face(shape, term, words, font, is_small=not tokens_have_words(plan))
+    face = _fitting_face(plan, shape, term, words, area)
     # Beside an index, “t4” would be the term of that entry. Small tokens have no index.
     term_words = f"term {term}" if tokens_have_words(plan) else f"t{term}"
     # A message on a cut lane never arrives, so its term decides nothing.
@@ -137,8 +149,6 @@ def message_look(
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, lane, face, is_cut, words)
-    # On another side, the token would seem to have crossed the partition.
-    area = plan.side_of(link[0]) if is_cut and plan.are_apart(*link) else None
     barred: tuple[Box, ...] = ()
     if min(link) < 0 < max(link) and (crown := plan.crown_room(max(link))):
         barred += (crown,)
@@ -154,6 +164,23 @@ def message_look(
             if is_clear and (last - first) * lane.length >= least:
                 stretch, barred = (first, last), (*barred, room)
     return MessageLook(*link, shape, lane, face, is_cut, words, stretch)
+
+
+def _fitting_face(
+    plan: RingLayout, shape: Shape, term: int, words: MessageWords, area: SideArea | None
+) -> MessageFace:
+    """Return the token for which a ring has room. Beside an isolated server, long words would cross the tear."""
+    is_narrow = area is not None and len(area.servers) == 1
+    if words.long_label and has_long_labels(plan) and not is_narrow:
+        words = replace(words, label=words.long_label)
+    is_small = not tokens_have_words(plan) or (is_narrow and shape == "pre_vote")
+    return token_face(shape, term, words, token_font(plan), is_small=is_small)
+
+
+@lru_cache(maxsize=256)
+def faint_look(look: MessageLook) -> MessageLook:
+    """Return the look of a message while the sentence tells another wave."""
+    return attrs.evolve(look, token=replace(look.token, is_faint=True))
 
 
 def _expected_tallies(

@@ -62,7 +62,8 @@ groups | Two majorities | Each tinted area is a group of servers, with its name 
 
 Messages between servers
 lane | Message | A token travels along its lane. Its nose and the arrowhead point to the receiver. On a small
-    ring, all tokens show only ?, ✓, ✗ or a tile. Select a message to see its fields.
+    ring, all tokens show only ?, ✓, ✗ or a tile. Select a message to see its fields. A faint message is still
+    on its way, but the sentence is not about it.
 outdated | Outdated term | A tag shows the term of a message that can reach a server with a higher term.
 lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
@@ -100,7 +101,8 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
     the leader, the response contains the name of the leader.
 
 Links
-side | Partition | No message between servers crosses the tear. Each side says how many servers it has, and
+side | Partition | No message between servers crosses the tear, but one that has already passed it
+    still arrives. Each side says how many servers it has, and
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
     mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
     because of slow links or a bug, a side says only its size.

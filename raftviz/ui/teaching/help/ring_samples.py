@@ -63,7 +63,7 @@ def _tally() -> ClusterPicture:
 
 
 _TEXTS: dict[Shape, str] = {
-    "vote": "vote?",
+    "vote": "vote S2?",
     "granted": "yes",
     "refused": "no",
     "stack": "#4 #5",
@@ -140,7 +140,7 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "highlighted": _cluster(servers=(_server(),), subjects=(PickedServer(3),)),
     **{f"shape:{shape}": _message(shape) for shape in SHAPES},
     "lane": _message("vote", has_lane=True),
-    "outdated": _message("vote", "term 2"),
+    "outdated": _message("stack", "term 2"),
     "lost": _cluster(loss=LossSign(_message("vote", has_lane=True).lanes[0], 0.5)),
     "held": _message("stack", is_held=True, has_lane=True),
     "client": _client(ClientState(-1, "C1", receipts=("ok: x=1",))),

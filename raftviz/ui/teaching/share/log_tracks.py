@@ -27,7 +27,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.layout import grid_basis, grid_for
-from raftviz.ui.stage.logs.marks import OUTLINE
+from raftviz.ui.stage.logs.marks import OUTLINE, card_outline
 from raftviz.ui.stage.logs.pieces import (
     BAND_LABEL,
     SUBJECT,
@@ -164,7 +164,7 @@ class LogTracks:
         if grid != self._grid:
             self._grid = grid
             tracks["views"].note(count, self._view(grid))
-        self._note_rows(count, scene, table)
+        self._note_rows(count, scene, table, grid)
 
     def _note_committed(self, count: int, table: LogsTable, grid: LogGrid, band: Piece) -> None:
         """Note the band and the new tiles of the committed log, as they look while the reader scrolls."""
@@ -182,11 +182,11 @@ class LogTracks:
                 spots = [self._spot(Piece(look, box.moved(0, -y))) for look, box in tiles]
                 self._committed_cells[index].note(count, spots)
 
-    def _note_rows(self, count: int, scene: LogsScene, table: LogsTable) -> None:
+    def _note_rows(self, count: int, scene: LogsScene, table: LogsTable, grid: LogGrid) -> None:
         tracks, places = self._tracks, []
-        for part, row in zip(scene.rows, table.rows, strict=True):
+        for at, (part, row) in enumerate(zip(scene.rows, table.rows, strict=True)):
             server, log = part.server, row.body.log
-            places.append((server, part.y))
+            places.append((server, part.y, self._spot(card_outline(table, grid, at))))
             if not self._changes(("row", server), part):
                 continue
             for name, shown in (("head", part.head), ("body", part.body), ("side", part.side)):

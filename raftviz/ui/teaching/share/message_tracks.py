@@ -1,11 +1,12 @@
 """Lists the messages of a shared page with their lanes and their tokens."""
 
+from collections import defaultdict
 from collections.abc import Hashable, Sequence
 
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.stage.model.messages import lost_message
+from raftviz.ui.stage.model.messages import faint_messages, lost_message
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.model.traffic import TrafficTracker
 from raftviz.ui.stage.ring import message_layout, shapes
@@ -15,6 +16,7 @@ from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import lane_pen, line_color
 from raftviz.ui.stage.ring.tally_layout import tally_signs
+from raftviz.ui.stage.ring.token_faces import faint_look
 from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table
@@ -38,6 +40,11 @@ class MessageTracks:
         """The trajectory and the layout of each of the messages."""
         self._flying: dict[int, list[float]] = {}
         self._losses: dict[str, Hashable] = {}
+        self._rows: dict[int, list[int]] = defaultdict(list)
+        """The places of each flight among the messages, if it can be faint. Each new course adds a place."""
+        self._faint: dict[int, list[int]] = {}
+        """For each count at which a wave is outlined, the places of the faint messages."""
+        self._faint_looks: dict[int, int] = {}
 
     @property
     def data(self) -> dict[str, object]:
@@ -49,6 +56,8 @@ class MessageTracks:
             "courses": self._courses.rows,
             "messages": self._messages,
             "losses": self._losses,
+            "faint": self._faint,
+            "faintLooks": self._faint_looks,
             "mostLanes": message_layout.MOST_LANES,
         }
 
@@ -81,6 +90,20 @@ class MessageTracks:
                 loss = loss._replace(place=round(loss.place, 1))
                 self._losses[str(count)] = self._symbols.spot(shapes.loss(loss))
                 self._kinds.add("lost")
+
+    def note_wave(self, subject: SentenceSubject, state: StageState) -> None:
+        """Add which messages are faint while the sentence tells a wave. The state has been noted."""
+        if not subject.wave or state.moment.secrecy.hides_marks:
+            return
+        count = state.moment.count - self._start.count
+        self._faint[count] = []
+        faint = faint_messages(state, subject) if self._rows else ()
+        for row in sorted(row for flight_id in faint for row in self._rows.get(flight_id, ())):
+            (first, end, look, *_), (way, plan) = self._messages[row], self._ways[row]
+            if first <= count < (end or NEVER):
+                self._faint[count].append(row)
+                if look not in self._faint_looks:
+                    self._faint_looks[int(look)] = self._look(faint_look(way.look), plan) - 1
 
     def _note_state(self, plan: RingLayout, state: StageState) -> None:
         # A large cluster has thousands of messages, which do not depend on each other.
@@ -118,6 +141,8 @@ class MessageTracks:
         message: list[float] = [self._count, 0, look - 1, course, *motion]
         if way.progress:
             message.append(round(way.progress, 3))
+        if plan.has_labels:
+            self._rows[way.flight_id].append(len(self._messages))
         self._messages.append(message)
         self._ways.append((way, plan))
         self._flying[way.flight_id] = message
@@ -125,7 +150,7 @@ class MessageTracks:
     def _look(self, look: MessageLook, plan: RingLayout) -> int:
         """Store the route and the token of a look, and its size if it has a nose. Return its number plus 1."""
         face = look.token
-        key = look.lane, face.color, face.is_dot
+        key = look.lane, face.color, face.is_dot, face.is_faint
         if (route := self._known.get(key)) is None:
             route = self._known[key] = self._routes.number(self._route(look, plan))
         self._kinds |= {kind_of(look), "lane"}
@@ -147,7 +172,10 @@ class MessageTracks:
     def _route(self, look: MessageLook, plan: RingLayout) -> Hashable:
         """Return the lane, the arrowhead, and for each theme the pen and the color of noses."""
         sign = message_layout.lane_sign(plan, look)
-        pens = ((lane_pen(sign, theme), line_color(look.token.color, theme)) for theme in THEMES)
+        pens = (
+            (lane_pen(sign, theme), line_color(sign.face.color, theme, is_faint=sign.face.is_faint))
+            for theme in THEMES
+        )
         return (
             tuple([round(at, 2) for at in look.lane]),
             self._symbols.spot(shapes.arrowhead(sign)),

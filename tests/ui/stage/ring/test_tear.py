@@ -170,3 +170,22 @@ def test_text_is_legible_on_each_tint(theme):
 
 def test_a_link_to_an_island_names_a_side():
     assert read_pointer("island:S2", 3) == read_pointer("side:S2", 3)
+
+
+@pytest.mark.parametrize("flown", ["1ms", "6ms"])
+@pytest.mark.parametrize("isolated", [1, 3])
+def test_no_message_and_no_line_crosses_the_tear(flown, isolated):
+    start = "cluster 5 latency=10ms disk=0ms\ntimeout S1"
+    shown = picture(played(f"{start}\nrun {flown}\npartition S{isolated}").world, size=RING)
+    area = shown.plan.side_of(isolated)
+    assert len(shown.lanes) == 4
+    for sign in shown.lanes:
+        assert len({*map(area.faces, (sign.uncut or sign.lane).points(10)[1:-1])}) == 1
+
+
+@pytest.mark.parametrize("isolated", [1, 3, 5])
+def test_the_requests_of_an_isolated_server_fit_into_its_side(isolated):
+    text = f"cluster 5 pre_vote=on\npartition S{isolated}\ntimeout S{isolated}\nrun 3ms"
+    shown = picture(played(text).world, size=RING)
+    area = shown.plan.side_of(isolated)
+    assert [all(map(area.faces, sign.box.corners)) for sign in shown.tokens] == [True] * 4

@@ -76,7 +76,7 @@ def test_while_time_passes_heartbeats_and_their_responses_have_no_words():
 
 def test_each_request_of_a_broadcast_has_its_words_and_its_lane():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 8ms")
-    assert words_of(shown) == ["vote?"] * 4
+    assert words_of(shown) == ["vote S1?"] * 4
     assert len({sign.lane for sign in shown.lanes}) == 4
 
 
@@ -95,8 +95,8 @@ def tokens_during(text, size=STAGE):
 @pytest.mark.parametrize(
     ("scenario", "words"),
     [
-        ("\ntimeout S1\ntimeout S2", {"vote?", "✓ yes", "✗ no"}),
-        ("\nserver S2 term=5\ntimeout S1", {"vote? (term 1)", "✗ term 5"}),
+        ("\ntimeout S1\ntimeout S2", {"vote S1?", "vote S2?", "✓ yes", "✗ no"}),
+        ("\nserver S2 term=5\ntimeout S1", {"vote S1? (term 1)", "✗ term 5"}),
         ("\nserver S1 term=1 log=1,1\ntimeout S1", {"✗ rejects", "#1 #2 #3", "✓ #3"}),
         (f"\n{LEADER}request x=5 to S2", {"x=5", "✗ ask S1", "ok"}),
         (f'reads=index\n{LEADER}request "get x" to S1', {"leader?", "✓ leader", "x is not set"}),
@@ -114,7 +114,7 @@ def test_on_a_laptop_the_tokens_of_up_to_seven_servers_have_words(servers):
 
 def test_in_a_window_of_1280_by_720_the_tally_leaves_room_for_words():
     seen = played(f"cluster 5 seed=1\n{LEADER}request x=5 to S1\nrun 60ms\ntimeout S2\nrun 8ms")
-    assert "vote?" in words_of(picture(seen.world, size=(318.0, 494.0)))
+    assert "vote S2?" in words_of(picture(seen.world, size=(318.0, 494.0)))
 
 
 def test_on_a_small_ring_all_tokens_have_only_their_marks():

@@ -50,6 +50,7 @@ SHOWN = {
         "tiles": {"shape:stack"},
         "tag": {"outdated"},
         "is_held": {"held"},
+        "is_faint": {"lane"},
         "mark": {"shape:granted", "shape:refused"},
         "is_routine": {"shape:dot"},
     },

@@ -35,6 +35,7 @@ from raftviz.ui.stage.model.cards.waits import CountPart, vote_count, waits_of
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import Sign
 from raftviz.ui.stage.widget import Stage
@@ -234,7 +235,15 @@ class _StageSearch:
                 return [sign for sign in picture.clients if _is_title(name, sign.client.name)]
             case "message":
                 return [sign for sign in picture.messages if self._is_named_message(sign.id)]
+            case "text" if not self._server:
+                return filter(self._quotes_usual_label, picture.tokens)
         return ()
+
+    def _quotes_usual_label(self, sign: MessageSign) -> bool:
+        """Return whether a link quotes “vote?”, for example, although this token says “vote S2?” or “?”."""
+        usual, quote = sign.way.look.words, self._pointer.words
+        is_quoted = usual is not None and _contains(usual.label, quote)
+        return is_quoted and sign.face.is_request and not _contains(sign.face.text, quote)
 
     def _is_named_message(self, flight_id: int) -> bool:
         flight = self._moment.state.flights.get(flight_id)
