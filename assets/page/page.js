@@ -350,9 +350,12 @@
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */
     messages() {
-      const { looks, routes, courses, mostLanes } = this.diagram;
-      const ways = this.flying.map(([, , look, number, since, duration, progress = 0]) => {
-        const [[route, token, wide, high], course] = [looks[look], courses[number]];
+      const { looks, routes, courses, mostLanes, messages, faintLooks } = this.diagram;
+      const faint = new Set(this.faintMessages?.map((row) => messages[row]));
+      const flying = faint.size ? [...this.flying].sort((one, other) => faint.has(other) - faint.has(one)) : this.flying;
+      const ways = flying.map((message) => {
+        const [, , look, number, since, duration, progress = 0] = message;
+        const [[route, token, wide, high], course] = [looks[faint.has(message) ? faintLooks[look] : look], courses[number]];
         const [lane, head, ...pens] = routes[route];
         const step = clamp(progress + (duration && (time - since) / duration), 0, 1) * (course.length - 1);
         const [from, to] = [course[Math.floor(step)], course[Math.ceil(step)]];
@@ -391,6 +394,8 @@
           for (const [index, x, outline] of columns) if (isNamed(index) && tiles.includes(index)) board.put(outline, x, y - grid[3]);
         }
       } else this.showScrolledLogs(now(logs.places));
+      const outlined = this.faintMessages ? this.subject[0] : [];
+      for (const [server, , [outline, x, y]] of now(logs.places)) if (outlined.includes(server)) board.put(outline, x, y);
     }
 
     /** Show each entry in a column of the same width. */
@@ -446,6 +451,11 @@
       const isOfWave = this.worded === count && this.waves?.isCurrent[count];
       const isOfStep = time === this.times[count] && (isOfWave || count - told === this.isVisible[count] - 1);
       return isOfStep ? 0 : time - this.times[told];
+    }
+
+    /** If the wave of the sentence has just happened, the messages of other waves. See `SentenceSubject.wave`. */
+    get faintMessages() {
+      return this.point || this.toldAge > 0 ? undefined : this.diagram.faint[this.worded];
     }
 
     /** What has a dark outline. See `SentenceSubject.shown_at`. */

@@ -239,6 +239,9 @@ class PageExport:
                 )
                 if run.tells_news:
                     pauses.note(shown, told, *stage.noted_subjects[moment.count], sentences.wave)
+                    if sentences.wave:
+                        subject = sentences.wave.subject.shown_at(moment)
+                        stage.diagram.messages.note_wave(subject, shown)
                 if (context := run.stop_context_at(moment, stretch)) or moment.count in harms:
                     point = point_at(moment, stretch.cursor.milestones, context or NO_STOP_CONTEXT)
                     rests[moment.count - start.count] = sentences.rest(point) | stage.rest(
