@@ -501,13 +501,26 @@
       this.read = read;
     }
 
+    /** The note of a scenario that replaces the sentence. See raftviz/core/session/narration.py. */
+    get caption() {
+      const at = this.captions.findLastIndex(([first]) => first <= this.count);
+      if (at < 0) return undefined;
+      const [, last, isEnding, sentence, others] = this.captions[at];
+      // During playback, a note stays until a later event is told, or in a comparison until the next note.
+      const stays = playing && at + 1 < this.captions.length && (panes.length > 1 || this.held <= last);
+      if (this.count > last && !stays) return undefined;
+      return { sentence, others, hasSteps: !isEnding && this.held <= last };
+    }
+
     showTexts() {
       const { count, worded, boards } = this;
       const [level, sentence, others, section, details, check, outcome] = this.point?.texts ?? this.events.slice(1).map((track) => track[worded]);
-      write(this.sentence, texts[sentence]);
-      write(this.check, texts[check]);
-      write(this.outcome, texts[outcome]);
-      write(this.others, `${texts[others]} ${texts[valueAt(this.silence, count)]}`.trim());
+      const isHarm = level === levels.VIOLATION && panes.length === 1;
+      const said = (!isHarm && this.caption) || { sentence, others, hasSteps: true };
+      write(this.sentence, texts[said.sentence]);
+      write(this.check, said.hasSteps ? texts[check] : "");
+      write(this.outcome, said.hasSteps ? texts[outcome] : "");
+      write(this.others, `${texts[said.others]} ${texts[valueAt(this.silence, count)]}`.trim());
       write(this.section, `Why? ${texts[section]}`.trim());
       write(this.more, texts[details] || texts[sentence]);
       this.why.classList.toggle("broken", level === levels.VIOLATION);
@@ -871,7 +884,9 @@
     [isOnEvent, hasPassedEvents, holdUntil] = [true, true, Infinity];
     show();
     const [wordsPerSecond, glance, least, silent] = data.reading;
-    const words = panes[0].waves ? panes[0].sentence.textContent.split(" ").length : 0;
+    const { waves, caption, sentence } = panes[0];
+    const text = caption ? `${texts[caption.sentence]} ${texts[caption.others]}` : sentence.textContent;
+    const words = waves ? text.trim().split(" ").length : 0;
     const end = nextHold()?.[1] ?? slide.duration;
     let seconds = glance + words / wordsPerSecond;
     for (let at = time; at < end && seconds > least; seconds -= 0.02) at += 20000 * valueAt(slide.auto, at);

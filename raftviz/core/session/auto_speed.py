@@ -9,6 +9,7 @@ The speed never changes what happens in the cluster. Speeds are in simulated µs
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from math import ceil
 from typing import TYPE_CHECKING
 
@@ -24,6 +25,7 @@ from raftviz.core.session.holds import (
     reading_s,
 )
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
+from raftviz.core.session.narration import Narration
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.own_commands import request_of
 from raftviz.core.sim.events import Delivered
@@ -235,12 +237,26 @@ class SpeedLimits:
         """Return the limits for the playback speed before and after this time."""
         self._read_ahead(time_us)
         known_us = self._known_us
-        limits = [SpeedLimit(known_us, NEVER, 0.0), *self._limits]
+        limits = [SpeedLimit(known_us, NEVER, 0.0), *self._limits, *self._reading_limits()]
         # If no winner is known yet, an election limits the speed by the time that it has lasted so far.
         for start_us in self._elections.values():
             limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
         speed = self._heartbeat_speed / HOLD_SLOWDOWN
         return limits + [SpeedLimit(hold.time_us, hold.time_us, speed) for hold in self.holds]
+
+    def _reading_limits(self) -> Iterator[SpeedLimit]:
+        """In a comparison and on the whiteboard, slow motion gives the time to read a scenario's notes."""
+        cursor = self._cursor
+        for note, following in pairwise(cursor.narration.notes(cursor.moment)):
+            mark = note.mark
+            if (
+                not self.has_holds
+                or cursor.history.network_at(mark.branch, mark.count).is_whiteboard
+            ):
+                span_us = min(REST_US, following.mark.time_us - mark.time_us)
+                yield SpeedLimit(
+                    mark.time_us, mark.time_us + span_us, span_us / reading_s(note.words)
+                )
 
     @property
     def has_holds(self) -> bool:
@@ -446,7 +462,9 @@ def frame_times(
     cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
 ) -> Iterator[float]:
     """Yield the simulated time of each frame, if the events of a branch are played without holds."""
-    limits = (SpeedLimits(cursor),)
+    silent = cursor.second_cursor()
+    silent.narration = Narration()  # An animation does not show the notes of a scenario.
+    limits = (SpeedLimits(silent),)
     time_us = start_us
     while time_us < end_us:
         yield time_us

@@ -17,6 +17,7 @@ from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimul
 from raftviz.core.session.holds import Hold
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
+from raftviz.core.session.narration import Narration
 from raftviz.core.session.news import (
     MOST_EVENTS_A_STEP,
     is_news,
@@ -62,6 +63,7 @@ class HistoryCursor(BranchSimulator):
         super().__init__(history, checker)
         self.count = 0
         self.spoilers = SpoilerGuard()
+        self.narration = Narration()
         self.replacement_branches: dict[int, Branch] = {}
         """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
         """
@@ -83,6 +85,7 @@ class HistoryCursor(BranchSimulator):
         second = HistoryCursor(self.history, self.checker)
         second.replacement_branches, second._worlds = self.replacement_branches, self._worlds
         second.spoilers, second._milestones = self.spoilers, self.milestones
+        second.narration = self.narration
         second.restore_cursor(self.cursor)
         return second
 
@@ -157,7 +160,8 @@ class HistoryCursor(BranchSimulator):
     @property
     def extra_holds(self) -> Sequence[Hold]:
         """The positions on this branch at which playback holds even without an important wave."""
-        return ()
+        notes = self.narration.notes(self.moment)
+        return [Hold(note.mark.time_us, note.mark.count) for note in notes]
 
     def wave_of(self, moment: Moment) -> Wave | None:
         """Return the wave of the last event before a moment, as far as it is displayed, or None."""

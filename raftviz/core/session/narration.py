@@ -15,7 +15,7 @@ from raftviz.core.session.news import moments_ahead
 from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.sentences import Phrase, paragraph
-from raftviz.system.wide_text import SENTENCE_END
+from raftviz.system.wide_text import SENTENCE_END, estimated_words
 
 
 @attrs.frozen
@@ -32,6 +32,11 @@ class CaptionNote:
         """The sentences of the note. The first one is the headline."""
         sentences = SENTENCE_END.split(" ".join(self.mark.note.split()))
         return paragraph(*map(str.strip, sentences))
+
+    @property
+    def words(self) -> int:
+        """The number of words in all its sentences."""
+        return estimated_words(self.mark.note)
 
     def last_count_on(self, branch: Branch) -> int:
         """Return the last count at which the note is true. An action of the user can end it early."""

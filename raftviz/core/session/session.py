@@ -16,6 +16,7 @@ from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.holds import Hold
 from raftviz.core.session.moves import rests
+from raftviz.core.session.narration import Narration, caption_note
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
 from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
 from raftviz.core.sim.actions.action import ActionError
@@ -34,6 +35,7 @@ from raftviz.core.sim.actions.types import (
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.staging import IN_RECORDING
+from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World, new_history
 
 RECORDING = IN_RECORDING.refusal
@@ -157,6 +159,10 @@ class Session(HistoryCursor):
             for name, at in player.bookmarks.items()
         )
         session._worlds = dict(player.worlds)
+        if not player.failures:  # Otherwise, the run is not the one that the notes describe.
+            session.narration = Narration(
+                caption_note(at, note, session.end_of(at.branch)) for at, note in player.captions
+            )
         session.go_to_start()
         if player.look is not None:
             look = player.look
@@ -235,6 +241,8 @@ class Session(HistoryCursor):
             playback.auto_speed = average_speed(self.speed_limits, self._time_us, wall_s)
         time_us = self._time_us + playback.elapsed_us(wall_s)
         hold = self.speed_limits[0].hold_after(Hold(self._time_us, self.count))
+        if hold and hold.time_us >= (self.narration.end_after(self.moment) or NEVER):
+            hold = None  # Playback pauses there instead.
         if hold and hold.time_us <= time_us and self.plays_with_holds:
             self._play_to_hold(hold)
         else:
@@ -275,9 +283,10 @@ class Session(HistoryCursor):
         self._held_at, self._hold_left_s = self.cursor if self.plays_with_holds else None, None
 
     def play_to(self, time_us: float) -> None:
-        """Play up to a time. Stop playback at a new violation, or if no more events can follow."""
+        """Play up to a time. Stop playback at a new violation, at the end of a story, or if no more events can follow."""
         broken = len(self.checker.violations)
         rest_us = max(self._time_us, self.last_rest_us, (self.compared or self).last_rest_us)
+        rest_us = min(rest_us, self.narration.end_after(self.moment) or rest_us)
         if time_us >= rest_us:
             time_us, self.playback.playing = rest_us, False
         if self._reaches_pause(time_us) or (not self.advance_to(time_us) and self.is_recording):

@@ -26,6 +26,7 @@ from raftviz.core.scenario.typed_text import (
 )
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.narration import Narration
 from raftviz.core.session.selection import Picked, PickedServer, has_servers_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
@@ -153,6 +154,7 @@ def reading_moment(
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
     settings = moment.settings(SETTINGS)
     session = yield from _opening(directives, moment, folder)
+    session.narration = Narration()  # A slide has the teacher's sentences and stops.
     session.spoilers.of_slide = read_details(settings, moment.error)
 
     _seek_start(session, moment)

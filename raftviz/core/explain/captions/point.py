@@ -46,6 +46,7 @@ from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.session.moves import rests
+from raftviz.core.session.narration import CaptionNote
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.targets import leader_of
@@ -146,6 +147,13 @@ def argument_point(argument: Argument, moment: Moment) -> StagePoint:
     """Return the point of an argument that the user has asked for."""
     told = Headline(argument.phrase, argument.section, argument=argument)
     return StagePoint(told, argument_subject(argument, moment))
+
+
+def narrated_point(point: StagePoint, note: CaptionNote) -> StagePoint:
+    """Replace the words of a point by a scenario's note. An ending is not about a single event."""
+    if note.end_us is not None:
+        return StagePoint(Headline(note.phrase, ""), point.subject.unmarked())
+    return attrs.evolve(point, headline=attrs.evolve(point.headline, phrase=note.phrase))
 
 
 def shown_point(

@@ -9,6 +9,7 @@ from raftviz.core.explain.captions.point import (
     StagePoint,
     argument_point,
     event_point,
+    narrated_point,
     shown_point,
     wave_point,
 )
@@ -19,6 +20,7 @@ from raftviz.core.explain.majorities.argument import Argument, argument_lasts
 from raftviz.core.explain.wordings.waiting_clients import waiting_note, waiting_reasons
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.narration import CaptionNote
 from raftviz.core.session.news import age_us
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave
@@ -69,6 +71,7 @@ class ExplainedEventFollower(QObject):
         self._reader = QTimer(self, interval=0)
         self._reader.timeout.connect(self._read_milestones)
         self._held_event.follow(player.session, 0.0)  # a saved session does not begin at its start
+        self._note = self._current_note()
 
     @property
     def moment(self) -> Moment:
@@ -87,6 +90,8 @@ class ExplainedEventFollower(QObject):
             session, self._held_moment, self.caption, self._wave_point
         )
         self._resting_point = point if self._rest else None
+        if self._note and not (self.caption or point.headline.is_violation):
+            return narrated_point(point, self._note)
         if self._waiting and not (self.caption or point.headline.is_violation):
             return StagePoint(Headline(self._waiting, "§8"), NO_SUBJECT)
         return point
@@ -96,6 +101,8 @@ class ExplainedEventFollower(QObject):
         """The number of words for which a hold must last. An author's text does not change at a hold."""
         if self.caption or not self._player.session.tells_waves:
             return 0
+        if self._note:
+            return self._note.words
         return estimated_words(str(self.point.headline.lines[0]))
 
     def _wave_point(self, wave: Wave, violations: Sequence[Violation]) -> StagePoint:
@@ -103,6 +110,14 @@ class ExplainedEventFollower(QObject):
         history = wave.end.history
         wording = wave.end.naming, history.hidden_variants, history.is_bug_hunt
         return self._worded_point(wave, tuple(violations), wording)
+
+    def _current_note(self) -> CaptionNote | None:
+        """Return the scenario's note for this time. During playback, it stays until a later event is told."""
+        session = self._player.session
+        if not session.playback.playing or session.is_on_whiteboard:
+            return session.narration.note_at(session.moment)
+        note = session.narration.latest_note(session.moment)
+        return note if note and self._held_moment.count <= note.last_count else None
 
     def note_quiet(self) -> None:
         """After a step has found no more news, tell why clients wait."""
@@ -167,7 +182,9 @@ class ExplainedEventFollower(QObject):
         has_other_event = self._held_event.follow(session, self._player.clock())
         if has_other_event:
             self._asked = None
-        has_other_sentence = has_other_event or has_other_rest or asked is not self._asked
+        note, self._note = self._note, self._current_note()
+        has_other_text = asked is not self._asked or note is not self._note
+        has_other_sentence = has_other_event or has_other_rest or has_other_text
         waiting, self._waiting = self._waiting, self._why_clients_wait()
         if has_other_sentence or was_reading or is_deciding or waiting != self._waiting:
             self.changed.emit()

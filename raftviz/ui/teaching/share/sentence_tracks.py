@@ -197,6 +197,20 @@ class SentenceTracks:
             "texts": (level, *lines, section, details, *steps),
         }
 
+    def captions(self) -> list[tuple[int, ...]]:
+        """Return the notes of a scenario: their first and last counts, whether they end it, and their lines."""
+        stretch, start = self._stretch, self._stretch.start.count
+        return [
+            (
+                note.mark.count - start,
+                note.last_count_on(stretch.branch) - start,
+                note.end_us is not None,
+                *(self._texts.number(str(line)) for line in Headline(note.phrase, "").lines),
+            )
+            for note in stretch.cursor.narration.notes(stretch.moment(stretch.end.count))
+            if start <= note.last_count and note.mark.count <= stretch.end.count
+        ]
+
     def _is_repeated(self, moment: Moment, last: Record, *, is_idle: bool) -> bool:
         """Return whether the last event is routine, so that its reason decides its sentence.
 

@@ -1,0 +1,42 @@
+"""Playback shows the notes of a scenario for long enough, and pauses at its end."""
+
+from collections import Counter
+
+import pytest
+
+from raftviz.core.session.holds import WORDS_PER_S
+from raftviz.files.scenario_files import shipped_scenarios
+from raftviz.ui.base.session.controller import SessionController
+from tests.core.session.sample_runs import shipped
+
+FRAME_S = 0.05
+
+
+def captions(controller: SessionController) -> set[str]:
+    """Return the caption, or the notes above the sides of a comparison."""
+    if beside := controller.comparing.beside:
+        notes = (side.narration.latest_note(side.moment) for side in beside.cursors)
+        return {note.mark.note for note in notes if note}
+    return {controller.point.headline.sentence}
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("qapp")
+@pytest.mark.parametrize("name", shipped_scenarios())
+def test_each_note_can_be_read_before_play_pauses_on_the_last_one(name: str) -> None:
+    session, now_s, frames = shipped(name), 0.0, Counter[str]()
+    controller = SessionController(session, lambda: now_s)
+    controller.comparing.show_saved()
+    controller.home()
+    controller.play()
+    while session.playback.playing and now_s < 200:
+        now_s += FRAME_S
+        controller.tick()
+        frames.update(captions(controller))
+    controller.rest()
+    for side in filter(None, (session, session.compared)):
+        *turns, ending = side.narration.notes(side.moment)
+        for text in (turn.mark.note for turn in turns):
+            assert frames[text] * FRAME_S >= len(text.split()) / WORDS_PER_S, text
+        assert side.time_us == ending.end_us
+        assert ending.mark.note in captions(controller)
