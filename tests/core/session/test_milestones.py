@@ -8,6 +8,7 @@ from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, Speed
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestone_index import MOST_STOPS
 from raftviz.core.session.milestones import MilestoneKind, Weight
+from raftviz.core.session.playback import SPEEDS
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
@@ -155,7 +156,7 @@ def test_playback_holds_overwritten_entries_long_enough_to_be_read():
     overwrite = first(session, MilestoneKind.OVERWRITE).number
     session.restore_cursor(attrs.evolve(session.cursor, count=overwrite))
     held.follow(session, 0.0)
-    session.playback.playing = True
+    session.playback.playing, session.playback.speed = True, SPEEDS[0]
     for delay_ms, now_s in ((0, 0.1), (300, HOLD_S)):
         session.advance_to(session.branch[overwrite].time_us + ms(delay_ms))
         held.follow(session, now_s)
