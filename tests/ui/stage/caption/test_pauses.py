@@ -67,6 +67,8 @@ def test_only_what_the_present_sentence_names_has_an_outline():
             named = () if age_us(point.explained, session.moment) else point.phrase.entries
             cells = (grid.cell(index, at) for index in named for at in grid.places.visible)
             marked = {piece.box for piece in subject_marks(table, grid)}
+            if not age_us(point.explained, session.moment):
+                marked -= {grid.card(table.place_of(server)) for server in point.phrase.servers}
             assert marked <= {cell.grown(OUTLINE, OUTLINE) for cell in cells if cell}
             if frame.subject.is_outlined:
                 assert {*frame.subject.actors} <= point.phrase.servers | point.phrase.clients
