@@ -107,6 +107,8 @@ def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
     point = _told_wave(wave, explained, parts, violations)
     if point.subject.is_outlined and blamed_event(explained) is None:
         point = attrs.evolve(point, subject=replace(point.subject, wave=wave.numbers))
+    losses = tuple(number for number in wave.numbers if isinstance(end.branch[number].event, Lost))
+    point = attrs.evolve(point, subject=replace(point.subject, losses=losses))
     has_several = sum(part > 0 for part in parts) > 1
     return attrs.evolve(point, has_several_actors=has_several, wave=wave)
 

@@ -40,6 +40,8 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """In free play, the indexes that the sentence names. Entries at other indexes have no outline."""
     wave: tuple[int, ...] = ()
     """The events of the wave that has just happened. Its actors' cards are outlined, and other messages are faint."""
+    losses: tuple[int, ...] = ()
+    """The events in which the wave has lost a message. Their crosses stay for as long as the sentence."""
 
     def shown_at(self, moment: Moment) -> "SentenceSubject":
         """Return the subject for the picture of a moment. The outlines end when time passes after its event."""

@@ -50,7 +50,11 @@ class RingPictures:
             plan = layout_of(ring.occupants, size, text_scale)
             traffic = self._tracker.traffic(frame.state, has_words=plan.has_labels)
             ways = self._planner.ways(plan, traffic)
-            lost = lost_message(frame.state, frame.subject.number, has_words=plan.has_labels)
+            lost = [
+                message
+                for number in frame.subject.losses or (frame.subject.number,)
+                if (message := lost_message(frame.state, number, has_words=plan.has_labels))
+            ]
             faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()
             self._scene = RingScene(
                 plan, ring, ways, lost, marks, faint=faint, is_still=frame.is_still

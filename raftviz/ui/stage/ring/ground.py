@@ -44,7 +44,7 @@ class GroundLayer:
         if of != self._below_of:
             self._below_of, self._lanes = of, None
             self._renew_below(picture)
-        if (lanes := (picture.lanes, picture.loss, picture.fields)) != self._lanes:
+        if (lanes := (picture.lanes, picture.losses, picture.fields)) != self._lanes:
             self._lanes = lanes
             self._renew(picture)
         whole = [QRect(0, 0, ceil(plan.width), ceil(plan.height))]

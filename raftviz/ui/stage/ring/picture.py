@@ -67,7 +67,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     groups: GroupsSign | None = None
     tallies: tuple[TallySign, ...] = ()
     lanes: tuple[LaneSign, ...] = ()
-    loss: LossSign | None = None
+    losses: tuple[LossSign, ...] = ()
     fields: FieldsSign | None = None
     dots: Dots = Dots()
     tokens: tuple[MessageSign, ...] = ()

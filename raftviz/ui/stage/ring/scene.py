@@ -54,7 +54,7 @@ class RingScene:
         plan: RingLayout,
         ring: RingState,
         ways: Sequence[Way],
-        lost: LostMessage | None,
+        lost: Sequence[LostMessage],
         marks: Marks,
         *,
         faint: Set[int],
@@ -62,7 +62,7 @@ class RingScene:
     ) -> None:
         self._ring, self._is_still = ring, is_still
         self._still = still_parts(plan, ring, marks)
-        self._loss = loss_sign(plan, lost) if lost else None
+        self._losses = [loss_sign(plan, message) for message in lost]
         named = _named_messages(ways, ring, marks)
         self._sort(plan, _with_faint(ways, faint - named) if faint else ways, named)
 
@@ -90,7 +90,9 @@ class RingScene:
             self._still,
             servers=tuple(self._servers(time_us, clock, offsets, _TIMER_STEPS * reduced_motion)),
             lanes=self._lanes,
-            loss=self._loss.clear_of(tokens) if self._loss and self._is_still else self._loss,
+            losses=tuple(
+                loss.clear_of(tokens) if self._is_still else loss for loss in self._losses
+            ),
             fields=fields,
             dots=dots,
             tokens=tokens,

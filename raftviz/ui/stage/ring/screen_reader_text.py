@@ -41,8 +41,7 @@ def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Nam
     for name, members in picture.groups.members if picture.groups else ():
         parts.append(f"The area “{name}” contains {naming.names(members)}")
     parts += [sign.client.words for sign in picture.clients]
-    if picture.loss:
-        parts.append(picture.loss.about)
+    parts += [loss.about for loss in picture.losses]
     if picture.rules:
         parts.append(picture.rules.words)
     return ". ".join(parts) + "."

@@ -261,8 +261,7 @@ def lanes(picture: ClusterPicture) -> Iterator[Placed]:
     for sign in picture.lanes:
         yield _in_place(sign.box, sign, partial(message_glyphs.whole_lane, sign))
     yield from side_captions(picture)
-    if picture.loss:
-        yield loss(picture.loss)
+    yield from map(loss, picture.losses)
     if picture.fields:
         yield fields(picture.fields)
 

@@ -269,7 +269,7 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     for sign in picture.clients:
         yield client_kind(sign.client)
     yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
-    parts = {"lane": picture.lanes, "lost": picture.loss, "side": picture.sides}
+    parts = {"lane": picture.lanes, "lost": picture.losses, "side": picture.sides}
     yield from (
         kind
         for kind, signs in {**parts, "rules": picture.rules, "groups": picture.groups}.items()

@@ -141,7 +141,7 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     **{f"shape:{shape}": _message(shape) for shape in SHAPES},
     "lane": _message("vote", has_lane=True),
     "outdated": _message("stack", "term 2"),
-    "lost": _cluster(loss=LossSign(_message("vote", has_lane=True).lanes[0], 0.5)),
+    "lost": _cluster(losses=(LossSign(_message("vote", has_lane=True).lanes[0], 0.5),)),
     "held": _message("stack", is_held=True, has_lane=True),
     "client": _client(ClientState(-1, "C1", receipts=("ok: x=1",))),
     "client:broken": _client(ClientState(-1, "C1", receipts=("ok: x=1",), is_broken=True)),

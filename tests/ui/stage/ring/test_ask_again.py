@@ -42,7 +42,7 @@ def test_the_caption_tells_of_the_lost_result(person):
 
 
 def test_the_lost_result_has_a_cross(person):
-    assert person.window.canvas.picture.loss
+    assert person.window.canvas.picture.losses
 
 
 @pytest.mark.long

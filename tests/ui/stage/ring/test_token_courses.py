@@ -130,7 +130,7 @@ def test_the_cross_of_a_lost_message_keeps_clear_of_a_token_on_its_lane():
     seen, crosses = played(votes).world, 0
     for moment in every_moment(seen):
         picture = RingPictures().picture(frame_at(moment, subject=subject_of(moment)), RING)
-        if loss := picture.loss:
+        for loss in picture.losses:
             crosses += 1
             for token in picture.tokens:
                 if token.lane == loss.lane.lane:

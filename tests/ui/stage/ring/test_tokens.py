@@ -4,9 +4,11 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.core.explain.captions.point import wave_point
 from raftviz.core.explain.events.subject import SentenceSubject, subject_of
 from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.geometry import Box
@@ -142,10 +144,17 @@ def test_a_request_between_the_two_highlighted_servers_shows_its_fields():
 def test_a_lost_message_leaves_a_cross_while_the_sentence_is_about_it():
     seen = played("cluster 3 seed=1\ncrash S2\ntimeout S1\nrun 30ms").world
     moments = [*every_moment(seen)]
-    crosses = [picture(moment, subject=subject_of(moment)).loss for moment in moments]
-    (cross,) = filter(None, crosses)
+    crosses = [picture(moment, subject=subject_of(moment)).losses for moment in moments]
+    ((cross,),) = filter(None, crosses)
     assert cross.about.endswith("from S1 to S2")
-    assert not any(picture(moment).loss for moment in moments)
+    assert not any(picture(moment).losses for moment in moments)
+
+
+def test_each_loss_of_a_wave_has_a_cross_even_if_the_wave_ends_with_an_arrival():
+    seen = played("cluster 4\nloss 100% for S2\nloss 100% for S3\ntimeout S1\nrun 19ms").world
+    *_, wave = filter(None, map(wave_at, every_moment(seen)))
+    subject = wave_point(wave, ()).subject.shown_at(now(seen))
+    assert len(picture(seen, subject=subject).losses) == 2
 
 
 def test_a_message_that_waits_for_the_disk_is_not_on_the_wire():

@@ -71,7 +71,7 @@ SHOWN = {
         "groups": {"groups"},
         "lanes": {"lane"},
         "fields": {"lane"},
-        "loss": {"lost"},
+        "losses": {"lost"},
         "rules": {"rules"},
         "marks": {"selected"},
         "subjects": {"highlighted"},
