@@ -60,6 +60,11 @@ def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: 
     open_shipped(person, name)
     person.window.resize(1280, 720)
     for kind, pane in view_of(person).panes.items():
+        side = beside(person).cursor(kind)
+        assert pane.note.text() == side.narration.latest_note(side.moment).mark.note
+    assert not list(misfits(person.window))
+    person.window.controller.home()
+    for kind, pane in view_of(person).panes.items():
         note = beside(person).cursor(kind).branch.label.note
         assert note
         assert pane.note.text() == note
