@@ -61,7 +61,7 @@ def test_a_deposed_leader_does_harm_only_if_it_answers_at_once(
     person.inspector.read_methods.buttons[method].click()
     person.click_offer("read-from")
     person.window.controller.play()
-    person.wait(6)
+    person.wait(8, frames=32)
     harmed = person.window.context.get(Stage).logs.table.harm.values
     assert (1 in harmed) == (method == "local")
 

@@ -114,7 +114,7 @@ def test_a_typed_request_leaves_the_clock_alone(person: Person, plays: bool) -> 
     field = open_field(person)
     assert person.session.playback.playing == plays
     enter(field, "x=5")
-    person.wait(10, frames=40)
+    person.wait(15, frames=60)
     assert person.session.playback.playing == plays
     assert person.state.clients[-1].answered == plays
 

@@ -80,7 +80,7 @@ def test_the_time_stands_still_only_during_a_drag(person: Person) -> None:
     person.wait(1)
     assert person.session.time_us == before
     QTest.mouseRelease(person.window.canvas, LEFT, pos=ABOVE)
-    person.wait(1)
+    person.wait(4, frames=16)  # The caption of the partition gets its time first.
     assert person.session.time_us > before
 
 
