@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 ARCHIVED = ("first", "second", "third", "fourth", "fifth")
 """The editions that stored files name, the oldest first."""
 
-UNNAMED_EDITIONS = ("ninth", "eighth", "sixth")
+UNNAMED_EDITIONS = ("tenth", "ninth", "eighth", "sixth")
 """The archives for ``{stops} current`` and for places without the text of their lesson, the latest first."""
 
 
