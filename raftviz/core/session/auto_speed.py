@@ -22,6 +22,7 @@ from raftviz.core.session.holds import (
     HoldFinder,
     Importance,
     hold_s,
+    is_left_to_notes,
     reading_s,
 )
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
@@ -333,6 +334,9 @@ class SpeedLimits:
     def _find_hold(self, record: Record, events: EventLookahead, finder: HoldFinder) -> None:
         cursor, milestone = self._cursor, events.milestone
         is_important = milestone is not None and self._importance.note(milestone, record)
+        if is_important and milestone and is_left_to_notes(milestone, record):
+            notes = cursor.narration.notes(cursor.moment)
+            is_important = all(note.mark.count < events.count for note in notes)
         is_violation = (
             cursor.is_violation(events.count - 1) and not cursor.spoilers.secrecy.hides_harm
         )

@@ -9,7 +9,7 @@ import attrs
 
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.waves import continues_wave, is_wave_news, wave_reach
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.extensions.reasons import GRANT_PRE_VOTE, START_AFTER_PRE_VOTES
@@ -26,6 +26,13 @@ LEAST_HOLD_S = 1.0
 
 SILENT_HOLD_S = 0.4
 """The length of a hold without a headline, in seconds."""
+
+_RESULTS = (
+    MilestoneKind.WIN,
+    MilestoneKind.STEP_DOWN,
+    MilestoneKind.OVERWRITE,
+    MilestoneKind.VIOLATION,
+)
 
 
 @attrs.frozen(order=True)
@@ -46,6 +53,12 @@ def hold_s(words: int, flight_s: float) -> float:
     return max(LEAST_HOLD_S, reading_s(words) - flight_s) if words else SILENT_HOLD_S
 
 
+def is_left_to_notes(milestone: Milestone, record: Record) -> bool:
+    """Return whether a scenario's notes tell enough about a milestone: its script's commands and losses."""
+    is_command = milestone.is_own and milestone.kind not in (MilestoneKind.ACTION, *_RESULTS)
+    return is_command or isinstance(record.event, Lost)
+
+
 class Importance:
     """Decides which milestones are important. It must see them in order, because a repetition is not."""
 
@@ -62,7 +75,7 @@ class Importance:
                 self._told.clear()
             case MilestoneKind.WIN:
                 self._candidates.clear()
-            case MilestoneKind.STEP_DOWN | MilestoneKind.OVERWRITE | MilestoneKind.VIOLATION:
+            case kind if kind in _RESULTS:
                 pass
             case MilestoneKind.CAMPAIGN:
                 return self._note_campaign(milestone, record)

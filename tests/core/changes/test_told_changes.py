@@ -228,3 +228,15 @@ def test_the_comparison_finds_a_false_claim_about_saving(monkeypatch, verb):
     monkeypatch.setattr(count_text, "saving_words", lambda *_: verb)
     faults = wave_faults(scripted_steps("vote_never_saved"), set())
     assert "saving" in (fault for fault, *_ in faults)
+
+
+@pytest.mark.slow
+def test_no_other_server_comes_between_a_winner_and_its_pronoun():
+    texts = []
+    for seed in range(12):
+        session = led("loss 15%; crash S1", seed=seed)
+        waves = (session.wave_of(session.moment) for _ in presses(session, 8))
+        texts += [wave_headline(wave).sentence for wave in waves if wave]
+    wins = [text for text in texts if " won " in text and " lost" in text]
+    assert wins
+    assert all(text.split(". ")[1].startswith("It got") for text in wins)

@@ -66,7 +66,11 @@ def wave_clauses(wave: Wave) -> list[Clause]:
     """Return the clauses about a wave, beginning with the most important one."""
     clauses = shared(clause for number in wave.numbers for clause in _of_event(number, wave))
     main = min(clauses, key=_rank, default=None)
-    return sorted(clauses, key=lambda clause: clause is not main)
+    first = [main]
+    if main and any(change.kind is Kind.WIN for change in main.changes):
+        # The remark about the votes begins with “It”, so no other server may come in between.
+        first += clauses[clauses.index(main) + 1 :][:1]
+    return sorted(clauses, key=lambda clause: clause not in first)
 
 
 def _rank(clause: Clause) -> int:

@@ -69,6 +69,17 @@ def room_beside(handle: QRectF, room: QRectF, widths: list[int]) -> QRectF:
     return next(sides, room)
 
 
+def handle_pieces(handle: QRectF, words: list[QRectF]) -> list[QRectF]:
+    """Return the whole handle, or its ends above and below the words that it would cover."""
+    covered = next(filter(handle.intersects, words), None)
+    if covered is None:
+        return [handle]
+    above, below = QRectF(handle), QRectF(handle)
+    above.setBottom(covered.top())
+    below.setTop(covered.bottom())
+    return [above, below]
+
+
 class TimeSlider(QWidget):
     """Shows and changes the displayed time. Left and Right go from mark to mark.
 
@@ -296,7 +307,7 @@ class TimeSlider(QWidget):
             )
             labels = self.labels()
             p.setFont(self._font)
-            self._paint_terms(p, top, [box for box, _, _ in labels], handle)
+            words = self._paint_terms(p, top, [box for box, _, _ in labels], handle)
             p.setBrush(QColor(theme.surface))
             for box, name, _ in labels:
                 p.setPen(QColor(theme.edge))
@@ -309,7 +320,8 @@ class TimeSlider(QWidget):
                 p.setBrush(QColor(theme.broken if is_harm else theme.text))
                 p.drawPath(shape_path("diamond", x, max(radius, top - radius), 0.8 * radius))
             p.setBrush(QColor(theme.accent))
-            p.drawRoundedRect(handle, 1.5, 1.5)
+            for piece in handle_pieces(handle, [*words, *(box for box, _, _ in labels)]):
+                p.drawRoundedRect(piece, 1.5, 1.5)
             if self.hasFocus():
                 p.setPen(QPen(QColor(theme.accent), 2))
                 p.setBrush(Qt.BrushStyle.NoBrush)
@@ -317,7 +329,9 @@ class TimeSlider(QWidget):
 
     def _paint_terms(
         self, painter: QPainter, top: float, taken: list[QRectF], handle: QRectF
-    ) -> None:
+    ) -> list[QRectF]:
+        """Paint the parts of the track, and return the rectangles of their words."""
+        words = []
         height, all_parts = _TRACK * word_scale(), self.parts()
         measure = painter.fontMetrics().horizontalAdvance
         for term, group in groupby(all_parts, key=itemgetter(2)):
@@ -340,6 +354,8 @@ class TimeSlider(QWidget):
                     room = room_beside(handle, room, [measure(text) for text in texts])
                 fitting = next((text for text in texts if measure(text) <= room.width()), "")
                 painter.drawText(room, Qt.AlignmentFlag.AlignVCenter, fitting)
+                words.append(QRectF(room.left(), top + 2, measure(fitting), height - 4))
+        return words
 
     # Mouse and keys
 

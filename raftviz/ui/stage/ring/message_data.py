@@ -214,15 +214,23 @@ class LossSign(NamedTuple):
     about: str = ""
 
     def clear_of(self, tokens: Sequence[MessageSign]) -> "LossSign":
-        """Return the cross at the nearest place where it touches no token. At a barrier, it stays."""
+        """Return the cross at the nearest place where it touches no token, and if possible no other lane.
+
+        At a barrier, it stays.
+        """
         if self.lane.is_cut:
             return self
-        taken = [token.box.grown(2 * self.lane.size, 2 * self.lane.size) for token in tokens]
+        own, size = self.lane.lane, self.lane.size
+        taken = [token.box.grown(2 * size, 2 * size) for token in tokens]
+        others = {token.lane for token in tokens} - {own}
         places = sorted((at / 20 for at in range(2, 18)), key=lambda at: abs(at - self.place))
-        for place in (self.place, *places):
-            if not any(box.contains(*self.lane.lane.at(place)) for box in taken):
-                return self._replace(place=place)
-        return self
+        free = [
+            at
+            for at in (self.place, *places)
+            if not any(box.contains(*own.at(at)) for box in taken)
+        ]
+        alone = (at for at in free if all(lane.distance(*own.at(at)) > size for lane in others))
+        return self._replace(place=next(alone, free[0])) if free else self
 
 
 class FieldsSign(NamedTuple):

@@ -14,6 +14,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.staging import Staging
 from raftviz.ui.base.session.controller import SessionController
+from tests.core.session.sample_runs import shipped
 from tests.core.sim.whiteboards import play
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -151,3 +152,19 @@ def test_the_holds_of_a_lesson_are_short(watcher):
     watcher.session.spoilers.staged = lambda: Staging(is_lesson=True)
     watcher.watch(4 * (1.5 + SILENT_HOLD_S), WRITE)
     assert watcher.kinds[-1] is Kind.RESPONSE
+
+
+def test_the_caption_of_a_steady_client_is_no_order(watcher):
+    watcher.watch(1, "requests every 100ms")
+    assert watcher.headlines[-1] == "A client now writes every 100 ms."
+
+
+def test_the_commands_of_a_narrated_script_get_no_holds_of_their_own():
+    session, held = shipped("partition"), set()
+    session.go_to_start()
+    session.playback.playing = True
+    for _ in range(300):
+        session.tick(FRAME_S)
+        if session.is_holding:
+            held.add(session.milestones.newest(session.branch, session.count).kind)
+    assert held & {Kind.WIN, Kind.RESPONSE} == {Kind.WIN}

@@ -12,7 +12,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.stage.playback.time_slider import TimeSlider, room_beside
+from raftviz.ui.stage.playback.time_slider import TimeSlider, handle_pieces, room_beside
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, play
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -247,3 +247,8 @@ def test_a_label_avoids_the_handle_if_it_has_room(x: int, width: int, left: int)
     room = room_beside(QRectF(x, 0, 3, 20), QRectF(0, 0, 100, 20), [width])
     assert room.left() == left
     assert room.width() >= width
+
+
+def test_the_handle_passes_behind_words() -> None:
+    pieces = handle_pieces(QRectF(10, 0, 3, 30), [QRectF(0, 8, 40, 14)])
+    assert pieces == [QRectF(10, 0, 3, 8), QRectF(10, 22, 3, 8)]
