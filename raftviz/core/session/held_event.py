@@ -40,11 +40,13 @@ class HeldEvent:
         """
         before, branch, count = self._shown, session.branch, session.count
         is_next = branch is self._branch and self._read <= count
+        # In a lesson, a hold can end on a minor event of the same instant.
+        has_stepped = session.is_on_event and (session.tells_waves or not session.is_holding)
         if (
             session.playback.playing
             and is_next
             and not session.is_on_whiteboard
-            and not (session.is_on_event and self._read < count)
+            and not (has_stepped and self._read < count)
         ):
             if session.plays_with_holds and session.tells_waves:
                 self._waiting = []  # The sentence stays until playback steps onto the next hold.

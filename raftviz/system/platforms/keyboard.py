@@ -55,7 +55,7 @@ _SUBSTITUTES = {
         "Home": "Ctrl+Shift+Left", "End": "Ctrl+Shift+Right",
         "PgDown": "Shift+Down", "PgUp": "Shift+Up",
         "Ctrl+PgDown": "Ctrl+Alt+Right", "Ctrl+PgUp": "Ctrl+Alt+Left",
-        "Insert": "S", "Ctrl+Delete": "Ctrl+Backspace",
+        "Insert": "S", "Delete": "Backspace", "Ctrl+Delete": "Ctrl+Backspace",
     },
 }  # fmt: skip
 """For each system, the shortcuts that it cannot use, with their substitutes."""

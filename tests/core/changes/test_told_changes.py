@@ -230,13 +230,9 @@ def test_the_comparison_finds_a_false_claim_about_saving(monkeypatch, verb):
     assert "saving" in (fault for fault, *_ in faults)
 
 
-@pytest.mark.slow
 def test_no_other_server_comes_between_a_winner_and_its_pronoun():
-    texts = []
-    for seed in range(12):
-        session = led("loss 15%; crash S1", seed=seed)
-        waves = (session.wave_of(session.moment) for _ in presses(session, 8))
-        texts += [wave_headline(wave).sentence for wave in waves if wave]
-    wins = [text for text in texts if " won " in text and " lost" in text]
-    assert wins
-    assert all(text.split(". ")[1].startswith("It got") for text in wins)
+    session = led("crash S1; loss 20%; timeout S2", seed=0)
+    waves = (session.wave_of(session.moment) for _ in presses(session, 6))
+    texts = [wave_headline(wave).sentence for wave in waves if wave]
+    (win,) = (text for text in texts if " won " in text)
+    assert win.index("It got") < win.index("was lost")

@@ -12,12 +12,11 @@ from raftviz.core.explain.wordings.entry_words import MOST_NAMED
 from raftviz.core.explain.wordings.field_text import log_size
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.actions.servers import unsaved_state_text
-from raftviz.core.sim.actions.types import SetRequests, Wipe
+from raftviz.core.sim.actions.types import Wipe
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.fault_reasons import RESTART
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
-from raftviz.core.sim.units import ms_words
 from raftviz.raft import reasons as why
 from raftviz.raft.sentences import Text, paragraph, say
 
@@ -62,14 +61,6 @@ def band_sentence(milestone: Milestone, moment: Moment) -> Text:
         case MilestoneKind.ACTION if isinstance(event, Acted) and isinstance(event.act, Wipe):
             wiped = say("{me} lost all data on its disk.", me=moment.naming.mention(record.part))
             return "" if event.note or moment.secrecy.shows_terms else wiped
-        case MilestoneKind.ACTION if isinstance(event, Acted) and isinstance(
-            event.act, SetRequests
-        ):
-            # These commands get no captions during playback, so this sentence stays for long.
-            steady = say(
-                "A client now writes every {interval}.", interval=ms_words(event.act.every_us)
-            )
-            return steady if event.act.every_us and not event.note else ""
         case MilestoneKind.ACTION | MilestoneKind.RETRY | MilestoneKind.CATCH_UP:
             is_told = False
         case MilestoneKind.TIE | MilestoneKind.MAJORITY | MilestoneKind.OVERWRITE:

@@ -10,6 +10,7 @@ from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted
+from raftviz.core.sim.units import ms_words
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
 
@@ -46,6 +47,9 @@ def naming_targets(words: str, act: acts.Action) -> Phrase:
 
 def act_sentence(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
     """Return an action as a sentence for a list of events."""
+    if isinstance(act := event.act, acts.SetRequests) and act.every_us and not event.note:
+        # The commands get no captions during playback, so this sentence stays, and must not read as an order.
+        return say("A client now writes every {interval}.", interval=ms_words(act.every_us))
     return say(
         "{label}{words}.",
         label=ACTION_LABEL,

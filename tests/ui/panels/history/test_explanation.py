@@ -46,6 +46,11 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(Session.of_scenario(read_scenario("leader-crashes")))
 
 
+def play_past_the_win(person: Person) -> None:
+    person.session.play_to(182_990)
+    person.window.controller.refresh()
+
+
 def view(person: Person) -> Explanation:
     return history(person).explanation
 
@@ -245,7 +250,7 @@ class TestHistory:
     def test_a_pause_shows_the_last_election_commit_or_action(self, person: Person) -> None:
         person.window.context.show_panel("why")
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         person.press("Space")
         person.press("Q")
         session = person.session
@@ -263,7 +268,7 @@ class TestHistory:
         self, person: Person
     ) -> None:
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         leader = person.leader().id
         person.window.controller.select(PickedServer(leader))
         person.press("Q")
@@ -281,7 +286,7 @@ class TestHistory:
         person.window.context.show_panel("why")
         person.window.controller.select(PickedServer(3))
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         person.press("Space")
         person.press("Q")
         last = person.session.branch.last_change(3, person.session.count)
@@ -317,7 +322,7 @@ class TestWaysToOpen:
     @pytest.mark.slow
     def test_a_click_on_the_band_pauses_playback(self, person: Person) -> None:
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         explained = person.window.controller.explained_moment.count - 1
         assert explained < person.session.count - 1
         click(person.window.caption)
@@ -327,7 +332,7 @@ class TestWaysToOpen:
     @pytest.mark.slow
     def test_the_command_explains_the_event_that_the_band_shows(self, person: Person) -> None:
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         explained = person.window.controller.explained_moment.count - 1
         person.press("Q")
         assert view(person).walk.subject == PickedEvent(explained)
@@ -336,7 +341,7 @@ class TestWaysToOpen:
     def test_the_band_shows_the_last_milestone_while_paused(self, person: Person) -> None:
         band = person.window.caption
         person.press("Space")
-        person.wait(5.0, frames=50)
+        play_past_the_win(person)
         person.press("Space")
         told = person.session.told_moment
         assert told.count < person.session.count
