@@ -72,6 +72,12 @@ def _row_parts(row: Row, top: int, style: _RowStyle, reason_height: int = 0) -> 
     return text, note, link, arrow
 
 
+def first_whole_line(text: QRect, line_height: int, edge: int) -> int:
+    """Return the top of a text's first line that the upper edge of the list does not cut, or else this edge."""
+    is_cut = text.top() < edge <= text.bottom()
+    return edge + (text.top() - edge) % line_height if is_cut else edge
+
+
 class _RowDelegate(QStyledItemDelegate):
     """Paints a row: the color of its term, its time, its text and its link."""
 
@@ -109,6 +115,10 @@ class _RowDelegate(QStyledItemDelegate):
         elif is_pointed:
             painter.setBrush(QColor(theme.raised))
         painter.drawRoundedRect(box.adjusted(0, 1, 0, -1), 6, 6)
+        if (edge := -option.rect.top()) > 0:
+            for words, font in ((text, view.font()), (note, view.small_font)):
+                edge = first_whole_line(words, QFontMetrics(font, view).lineSpacing(), edge)
+            painter.setClipRect(0, edge, whole.width(), option.rect.height())
         painter.setFont(view.font())
         painter.setPen(QColor(self._color(row, at)))
         painter.drawText(text, _WRAPPED, "" if row.kind is Kind.REASON else row.text)
@@ -268,6 +278,12 @@ class HistoryList(QListWidget):
             elif row != old[at]:
                 self.item(at).setText(_spoken(row))
         self.scheduleDelayedItemsLayout()
+
+    @guarded
+    def scrollContentsBy(self, dx: int, dy: int) -> None:
+        """Paint the rows again, because another line is now cut at the top."""
+        super().scrollContentsBy(dx, dy)
+        self.viewport().update()
 
     @guarded
     def updateGeometries(self) -> None:
