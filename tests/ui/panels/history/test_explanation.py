@@ -286,7 +286,7 @@ class TestHistory:
         person.window.context.show_panel("why")
         person.window.controller.select(PickedServer(3))
         person.press("Space")
-        play_past_the_win(person)
+        person.wait(5.0, frames=50)
         person.press("Space")
         person.press("Q")
         last = person.session.branch.last_change(3, person.session.count)
@@ -322,7 +322,7 @@ class TestWaysToOpen:
     @pytest.mark.slow
     def test_a_click_on_the_band_pauses_playback(self, person: Person) -> None:
         person.press("Space")
-        play_past_the_win(person)
+        person.wait(5.0, frames=50)
         explained = person.window.controller.explained_moment.count - 1
         assert explained < person.session.count - 1
         click(person.window.caption)
@@ -332,7 +332,7 @@ class TestWaysToOpen:
     @pytest.mark.slow
     def test_the_command_explains_the_event_that_the_band_shows(self, person: Person) -> None:
         person.press("Space")
-        play_past_the_win(person)
+        person.wait(5.0, frames=50)
         explained = person.window.controller.explained_moment.count - 1
         person.press("Q")
         assert view(person).walk.subject == PickedEvent(explained)
