@@ -183,6 +183,13 @@ LABELS = {
 }
 """The words beside the mark of a change in a diagram."""
 
+LABELS_WITH_TERMS = {
+    **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),
+    Kind.VOTE: "votes[ in <term> {term}]",
+    Kind.ELECTION: "own vote",
+}
+"""The words in a diagram that follows an entry. Its fate depends on the terms of copies and votes."""
+
 LABELS_OF_DECISIONS = {
     why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
     why.IGNORE_REJECTION: "ignored",

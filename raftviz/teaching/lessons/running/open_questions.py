@@ -92,7 +92,7 @@ def secrecy_of(
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     hides_conclusions = any(directive.hides_conclusions for directive in directives)
     hidden = frozenset(detail for directive in directives for detail in directive.details.hidden)
-    returning = hidden & {"commits", "values"}
+    returning = hidden & {"commits", "values", "disks", "memory"}
     if returning and hides_conclusions and progress.answers and not questions:
         # The step has hidden these details for its questions, so the picture now shows the answer.
         change, hides_conclusions = change.then(DetailChange(returning)), False

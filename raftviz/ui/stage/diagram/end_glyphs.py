@@ -52,12 +52,7 @@ class EndDrawing(PanelDrawing):
 
     def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
         now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
-        wide = ((self._sheet.width - left) / font - 2 * FOLD_WIDTH) / len(columns)
-
-        def cell(index: int, y: float) -> Box:
-            x = left + (FOLD_WIDTH + (index - columns[0]) * wide) * font
-            return Box(x, y - 1.3 * font, wide * font - 2, 2.6 * font)
-
+        cell = self._sheet.log_cell
         last = max((shown_log(now.state.hosts[lane]).last_index for lane in servers), default=0)
         for index in range(columns.start, min(columns.stop, last + 1)):
             yield self._text(
@@ -68,7 +63,8 @@ class EndDrawing(PanelDrawing):
             for index, look in log_tiles(now, lane, columns, harm, font).items():
                 yield from tile(cell(index, y), look, theme, self._sizes.typeface)
             if covered := len(range(columns[0], min(log.snapshot_index, columns[-1]) + 1)):
-                box = cell(columns[0], y)._replace(w=covered * wide * font - 2)
+                box = cell(columns[0], y)
+                box = box._replace(w=covered * (box.w + 2) - 2)
                 yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
                 yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
             for x, is_folded in (

@@ -114,6 +114,8 @@ class _LaneDrawing(PanelDrawing):
                 yield self._text(
                     "you", box.moved(name.width + 0.3 * font, 0), theme.accent, -1, bold=True
                 )
+            elif (part := self.now.staging.label_of(lane)) and self._sizes.words(part).w <= box.w:
+                yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
             for left, right, state in self._spans(partial(lane_state, self.now, lane)):
                 if state is None:
                     continue

@@ -20,7 +20,7 @@ from raftviz.ui.stage.diagram.visibility import shown_servers
 # These lengths are multiples of the text size.
 _TILE_WIDTHS = 3.4, 5.0
 FOLD_WIDTH, LINE_HEIGHT, RULER_HEIGHT, TITLE_SCALE = 1.1, 1.45, 1.7, 1.1
-_LEAST_PITCH, _MOST_PITCH, _LABEL_ROW, _ROLE_WIDTH = 2.85, 6.5, 2.1, 7.0
+_LEAST_PITCH, _LABEL_ROW, _ROLE_WIDTH = 2.85, 2.1, 7.0
 
 _MOST_IDLE = 7
 """In a larger cluster, only the servers that take part have lanes."""
@@ -69,6 +69,13 @@ class DiagramSheet:
     def is_whole(self) -> bool:
         """Whether the sheet is wide enough for its diagrams from their start."""
         return bool(self.panels) and not self.is_cut
+
+    def log_cell(self, index: int, y: float) -> Box:
+        """Return the place of an entry at the end of the lane at this height."""
+        font, left = self.sizes.font, self.panels[0].places.area.at(1, 0)[0]
+        wide = ((self.width - left) / font - 2 * FOLD_WIDTH) / len(self.log_columns)
+        x = left + (FOLD_WIDTH + (index - self.log_columns[0]) * wide) * font
+        return Box(x, y - 1.3 * font, wide * font - 2, 2.6 * font)
 
 
 def lay_out(
@@ -143,7 +150,7 @@ def _sheet(
         lanes = sorted(busy)
     lanes = in_order_of_sides(lanes, diagrams[0])
     gaps = max(1, len(lanes) - 1)
-    pitch = min(max(room / gaps, _LEAST_PITCH * font), _MOST_PITCH * font)
+    pitch = min(max(room / gaps, _LEAST_PITCH * font), sizes.most_pitch * font)
     names = (lane_name(scope.end, lane) + " you" * (0 < lane == scope.you) for lane in lanes)
     heading = "" if is_narrow else "time →"
     left = min(max(sizes.words(name).w for name in (heading, *names)), width / 5) + font

@@ -12,6 +12,7 @@ from raftviz.core.explain.findings.receipts import receipt_in, receipts_at, tick
 from raftviz.core.explain.wordings.change_words import (
     LABELS,
     LABELS_OF_DECISIONS,
+    LABELS_WITH_TERMS,
     MISSING_LABELS,
     SAVED,
     UNSAVED,
@@ -42,6 +43,9 @@ _ALWAYS = {
     Kind.INSTALL, Kind.SNAPSHOT, Kind.LOST_VOTE, Kind.LOST_ENTRIES,
 }  # fmt: skip
 """The other kinds have a mark only in the events that matter most."""
+
+_WITH_ENTRY = {*_ALWAYS, Kind.COPY, Kind.VOTE, Kind.REJECTION} - {Kind.STEP_DOWN}
+"""The kinds that have marks in a diagram that follows an entry."""
 
 _TILES = Kind.DELETION, Kind.APPEND, Kind.COPY
 
@@ -111,7 +115,7 @@ class MarkMaker:
                 else None
             )
         main = next((change for change in told if change.kind is Kind.DELETION), told[0])
-        entry = (scope.entry or main.entries[0]) if main.kind in _TILES else None
+        entry = self._entries(main)[0] if main.kind in _TILES else None
         term = (entry.term if entry else main.term) if self._end.secrecy.shows_terms else 0
         return EventMark(
             number,
@@ -165,7 +169,16 @@ class MarkMaker:
         return change.kind in self._shown and (Kind.COMMIT in self._shown or not is_about_commit)
 
     def _is_followed(self, change: Change) -> bool:
-        return not (self._scope.entry and change.entries) or self._scope.entry in change.entries
+        """Return False for other entries than the followed one, unless a later leader without it creates them."""
+        entry, entries = self._scope.entry, change.entries
+        if entry is None or not entries or entry in entries:
+            return True
+        if change.kind is not Kind.APPEND or entries[0].term <= entry.term:
+            return False
+        return entry not in change.server.log.slice_with_compacted(entry.index, entry.index)
+
+    def _entries(self, change: Change) -> Sequence[Entry]:
+        return [entry for entry in change.entries if entry == self._scope.entry] or change.entries
 
     def _is_marked(self, change: Change) -> bool:
         if change.number >= self._scope.quiet_from:
@@ -174,12 +187,10 @@ class MarkMaker:
             return bool(change.because and change.because.reason in LABELS_OF_DECISIONS)
         if change.kind in SAVES:
             return self._scope.shows_disks and change.kind in LABELS
-        return change.kind in _ALWAYS or (
-            change.kind is Kind.COPY and self._scope.entry is not None
-        )
+        return change.kind in (_WITH_ENTRY if self._scope.entry else _ALWAYS)
 
     def _label(self, change: Change) -> str:
-        template = LABELS.get(change.kind, "")
+        template, term = LABELS.get(change.kind, ""), change.term
         before = change.record.before
         has_led = isinstance(before, Host) and isinstance(before.server.role, Leader)
         if (
@@ -190,6 +201,11 @@ class MarkMaker:
             template = MISSING_LABELS[Kind.STEP_DOWN]
         elif change.kind is Kind.ELECTION and not self._end.secrecy.shows_terms:
             template = LABELS[Kind.PRE_ELECTION]
+        elif self._scope.entry and change.kind in LABELS_WITH_TERMS:
+            is_rival = bool(change.entries) and self._scope.entry not in change.entries
+            if is_rival or self._end.secrecy.hides_explanations:
+                return ""
+            template, term = LABELS_WITH_TERMS[change.kind], change.server.current_term
         elif change.kind in SAVES - {Kind.FINISHED_WRITE}:
             after = attrs.evolve(self._end, count=change.number + 1, time_us=change.record.time_us)
             outcome = saving_words(change, after, change.record.part)
@@ -200,7 +216,7 @@ class MarkMaker:
             template = LABELS_OF_DECISIONS.get(change.because.reason, template)
         phrase = say(
             template,
-            term=change.term,
+            term=term,
             index=change.value,
             other=self._end.naming.name(change.source),
         )
@@ -214,7 +230,7 @@ class MarkMaker:
             return change_between(
                 before, entry.configuration, entry.index, self._end.naming
             ).labels[0]
-        entries = (entry,) if self._scope.entry else change.entries
+        entries = self._entries(change)
         if len(entries) > 2:
             return f"#{entries[0].index}–{entries[-1].index}"
         return ", ".join(map(entry_label, entries))

@@ -1,4 +1,7 @@
-"""Choose the marks and arrows of a diagram. It leaves out whole exchanges, and never a part of a majority."""
+"""Choose the marks and arrows of a diagram. It leaves out whole exchanges, and never a part of a majority.
+
+A diagram that follows an entry spans several terms. Between servers, it has only the arrows that decide the entry's fate.
+"""
 
 from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
@@ -16,7 +19,12 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, carries_data
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    ClientRequest,
+    RequestVoteResponse,
+    carries_data,
+)
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.exchanges import NOT_SENT, Exchange, ExchangeFinder, ended_flight
 from raftviz.ui.stage.diagram.marks import (
@@ -78,6 +86,7 @@ class DiagramDraft:
             for change in changes
             if change.kind in (Kind.WIN, Kind.COMMIT) and change.kind in self._kinds
         }
+        self._won_terms = {mark.term for mark in self.marks if mark.kind is Kind.WIN}
         self._groups: dict[MessageArrow, Exchange] = {}
         """For each counted arrow, its majority, and all majorities that share arrows with this one."""
         for counted in self._majorities.values():
@@ -122,7 +131,7 @@ class DiagramDraft:
         kept = (
             self._with_omissions(mark, arrows)
             for at, mark in sorted(marks.items())
-            if mark.kind is not Kind.DECISION or at in (*ends, self.scope.focus, self.scope.awaited)
+            if self._stands_alone(mark) or at in (*ends, self.scope.focus, self.scope.awaited)
         )
         drawn = {
             *ends,
@@ -134,6 +143,29 @@ class DiagramDraft:
         return Diagram(
             self.scope, tuple(joined), tuple(ordered), self._is_cut or since > 0, has_causes
         )
+
+    def _stands_alone(self, mark: EventMark) -> bool:
+        """Return whether a mark is drawn even if no arrow begins or ends at it."""
+        if self.scope.entry is None:
+            return mark.kind is not Kind.DECISION
+        if mark.kind is Kind.ELECTION:
+            return mark.term in self._won_terms or self._is_undecided(mark.term)
+        return mark.kind not in (Kind.DECISION, Kind.VOTE, Kind.REJECTION)
+
+    def _is_undecided(self, term: int) -> bool:
+        return term > max(self._won_terms, default=0)
+
+    def _decides_fate(self, arrow: MessageArrow) -> bool:
+        """Return whether a message copies or deletes the followed entry, or is a vote that counts."""
+        message, entry = arrow.flight.message, self.scope.entry
+        if isinstance(message, RequestVoteResponse):
+            return arrow in self._groups or (
+                message.vote_granted and self._is_undecided(message.term)
+            )
+        result = None if arrow.end is None else self._mark(arrow.end)
+        if result and result.kind in (Kind.COPY, Kind.DELETION):
+            return True
+        return entry in arrow.words.entries
 
     def _mark(self, number: int) -> EventMark | None:
         if number not in self._marks:
@@ -147,6 +179,8 @@ class DiagramDraft:
     def _with_omissions(self, mark: EventMark, arrows: dict[MessageArrow, None]) -> EventMark:
         """If the majority of a result is left out, let the result say so."""
         counted = self._majorities.get(mark.number, ())
+        if self.scope.entry and mark.kind is Kind.WIN:
+            counted = tuple(filter(self._decides_fate, counted))
         is_drawn = all(arrow in arrows for arrow in counted)
         if is_drawn or not self.scope.end.secrecy.shows("other_servers"):
             return mark
@@ -188,6 +222,7 @@ class DiagramDraft:
             arrow
             for arrow in self._with_majorities(exchange)
             if self._lanes.issuperset(arrow.lanes)
+            and (self.scope.entry is None or CLIENTS in arrow.lanes or self._decides_fate(arrow))
         ]
         secrecy = self.scope.end.secrecy
         return tuple(arrows) if all(shows_arrow(arrow, secrecy) for arrow in arrows) else ()

@@ -40,6 +40,8 @@ class DiagramSizes:
 
     typeface: Typeface
     font: int = FONT_PX
+    most_pitch: float = 6.5
+    """The largest distance between two lanes, in text sizes."""
 
     @property
     def smaller(self) -> "DiagramSizes":

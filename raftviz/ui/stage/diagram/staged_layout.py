@@ -23,6 +23,9 @@ from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX, DiagramSizes
 _COMPARED_EVENTS = 50
 """A copy of a run counts as the same run if this number of the latest events are equal."""
 
+_MOST_PITCH = 10
+"""The lanes may be further apart than in a story, so that they fill the stage."""
+
 
 class GrowingDiagram:
     """Makes the sheets for one size, and remembers the latest ones."""
@@ -59,7 +62,9 @@ class GrowingDiagram:
             shows_disks=end.secrecy.shows("disks"),
         )
         drafts, height = [DiagramDraft(scope)], self._size[1]
-        sheet = lay_out(drafts, *self._size, DiagramSizes(self._typeface, self._font_px))
+        sheet = lay_out(
+            drafts, *self._size, DiagramSizes(self._typeface, self._font_px, _MOST_PITCH)
+        )
         if sheet.is_cut and self._font_px > SLIDE_FONT_PX:  # A large screen has enlarged the text.
             whole = lay_out(drafts, *self._size, DiagramSizes(self._typeface, SLIDE_FONT_PX))
             sheet = sheet if whole.is_cut else whole

@@ -181,6 +181,33 @@ def test_a_vote_hides_the_commit_until_the_answer(tmp_path):
     assert shows_commit[-2:] == [False, True]
 
 
+def followed_diagram(blocks: str = ""):
+    """Return the diagram of an entry that S2 stores only in term 2."""
+    moves = (
+        "\n```{do}\nrequest x=1 to S1\ncrash S1\nrestart S1\nelect S1 with S2\ncopy S1 -> S2\n```\n"
+    )
+    watch = WATCH.replace("before", "elected\nfollow: S1 1")
+    now = LessonRun(lesson_of(HEAD + moves + watch + blocks)).session.moment
+    return GrowingDiagram(1800, 500, QFont().family(), 13).sheet_at(now).panels[0].places.diagram
+
+
+def test_a_followed_entry_has_arrows_only_for_votes_and_copies():
+    assert [arrow.lanes for arrow in followed_diagram().arrows] == [(2, 1), (1, 2)]
+
+
+@pytest.mark.parametrize("is_asked", [False, True])
+def test_a_vote_and_a_followed_copy_name_their_term_except_during_a_question(is_asked):
+    marks = followed_diagram(QUESTION if is_asked else "").marks
+    assert ["2" in mark.words for mark in marks if mark.lane == 2] == [not is_asked] * 2
+
+
+@pytest.mark.parametrize("detail", ["disks", "memory"])
+def test_what_a_question_hides_about_disks_returns_with_its_answer(detail):
+    watch = WATCH.replace("before", f"before\nhide: {detail}, conclusions")
+    parts = walk(LessonRun(lesson_of(HEAD + watch + QUESTION)), range(1))
+    assert [part.start.moment.secrecy.shows(detail) for part in parts] == [False, True]
+
+
 def test_two_held_responses_to_one_server_both_fit():
     held = "\n```{do}\ncopy S1 -> S2 S3 but hold response\n```\n"
     now = LessonRun(lesson_of(HEAD + held + WATCH.replace("before", "start"))).session.moment

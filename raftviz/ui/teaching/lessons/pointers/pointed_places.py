@@ -11,6 +11,7 @@ from typing import NamedTuple
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
+from raftviz.core.explain.harms.harm import NO_HARM
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
@@ -26,7 +27,10 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
 from raftviz.ui.stage.diagram.glyphs import shown_items
+from raftviz.ui.stage.diagram.growth import lanes_at
+from raftviz.ui.stage.diagram.lanes import log_tiles
 from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.model import CLIENTS
 from raftviz.ui.stage.diagram.placement import PlacedArrow
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
@@ -106,7 +110,7 @@ class _StageSearch:
         self._typeface = QtTypeface(stage.logs.font().family())
 
     def in_diagram(self, sheet: DiagramSheet) -> Iterator[Box]:
-        """Yield the name of a server's lane, or the tokens of messages."""
+        """Yield the name of a server's lane, the entries at its end, or its marks and tokens."""
         panel, font, kind = sheet.panels[0], sheet.sizes.font, self._pointer.kind
         if kind in ("card", "server") and self._server in panel.places.ys:
             yield Box(
@@ -115,9 +119,26 @@ class _StageSearch:
                 panel.places.area.x - font,
                 2 * font,
             )
-        for item in shown_items(panel, self._moment) if kind == "message" else ():
-            if isinstance(item, PlacedArrow) and self._is_named_flight(item.arrow.flight):
-                yield item.label or Box.around(*item.path[0], font / 2, font / 2)
+        if kind == "entry" and not self._moment.secrecy.hides_cards:
+            yield from self._at_lane_ends(sheet)
+        for item in shown_items(panel, self._moment):
+            if isinstance(item, PlacedArrow):
+                if kind == "message" and self._is_named_flight(item.arrow.flight):
+                    yield item.label or Box.around(*item.path[0], font / 2, font / 2)
+            elif self._server in (0, item.mark.lane):
+                mark, words = item.mark, self._pointer.words
+                if kind == "ticket" and mark.lane == CLIENTS and _contains(mark.tile, words):
+                    yield item.symbol
+                elif kind == "text" and item.label and _contains(mark.words, words):
+                    yield item.label
+
+    def _at_lane_ends(self, sheet: DiagramSheet) -> Iterator[Box]:
+        wanted = self._pointer.indexes
+        for lane, y in lanes_at(sheet.panels[0].places, self._moment).items():
+            if sheet.log_columns and lane != CLIENTS and self._server in (0, lane):
+                tiles = log_tiles(self._moment, lane, sheet.log_columns, NO_HARM, sheet.sizes.font)
+                if all(index in tiles for index in wanted):
+                    yield _enclosing([sheet.log_cell(index, y) for index in wanted])
 
     def in_cards(self) -> Iterator[Box]:
         """Yield the places in the cards, and in the lines above and below them."""

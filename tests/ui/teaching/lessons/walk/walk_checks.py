@@ -19,7 +19,11 @@ class StageShowsItsPoint(WalkCheck):
     def at_rest(self, picture):
         if self.window.home.is_shown:
             yield "the home page covers the lesson"
-        if self.window.stage.isVisible():
+        stage = self.window.stage
+        if stage.isVisible() and stage.shows_diagram:
+            if not (stage.diagram.sheet and stage.diagram.sheet.is_whole):
+                yield "the diagram lacks its beginning"
+        elif stage.isVisible():
             seen = picture_in(self.window, picture.name)
             yield from (f"{kind}: {thing} ({seen.point.phrase})" for kind, thing in faults(seen))
 
