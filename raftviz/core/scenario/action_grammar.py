@@ -16,6 +16,7 @@ import attrs
 
 from raftviz.core.scenario.tokens import (
     COMMAND_ENDS,
+    Token,
     TokenStream,
     tokenize,
 )
@@ -169,8 +170,9 @@ def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
     return low
 
 
-def _read_speed(line: TokenStream) -> float:
-    word = line.take("the speed of the clock, such as 120%")
+def read_speed(line: TokenStream, word: Token | None = None) -> float:
+    """Read the speed of a clock from ``word``, or else from the next word of the line."""
+    word = word or line.take("the speed of the clock, such as 120%")
     match = re.fullmatch(r"([\d.]+)%", "".join(spellings(word.text)))
     if match is None or not CLOCK_SPEEDS[0] <= float(match[1]) / 100 <= CLOCK_SPEEDS[1]:
         low, high = map(percent_text, CLOCK_SPEEDS)
@@ -373,7 +375,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         duration_text,
         ms_words,
     ),
-    (fields.ClockSpeed,): FieldSyntax("PERCENT", "120%", _read_speed, percent_text, speed_words),
+    (fields.ClockSpeed,): FieldSyntax("PERCENT", "120%", read_speed, percent_text, speed_words),
     (fields.Interval,): FieldSyntax(
         "every DURATION   (or off)",
         "every 100ms",

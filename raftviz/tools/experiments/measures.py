@@ -5,6 +5,7 @@ from collections.abc import Mapping
 
 import attrs
 
+from raftviz.core.properties.stale_reads import reads_and_writes
 from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, TimedOut
@@ -62,6 +63,10 @@ MEASURES: Mapping[str, Measure] = {
         "time", "No candidate had to try again",
     ),
     "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No vote was split"),
+    "stale_reads": Measure("stale reads", "{value} returned a stale value", "read", "No stale read"),
+    "current_reads": Measure(
+        "current reads", "{value} returned a current value", "read", "No read returned a current value"
+    ),
 }  # fmt: skip
 
 
@@ -101,6 +106,8 @@ class RunNumbers:
         done_us = None if self.waiting else self.last_response_us
         # The last election may still find a winner, unless its vote is already split.
         open_term = None if split_votes(history, branch, last) else max(self._elections, default=0)
+        outcomes = reads_and_writes(history, branch, start_us, end_us)
+        reads = [outcome for outcome in outcomes if outcome.is_read and outcome.result is not None]
         self.values: dict[str, int | None] = {
             "tickets": None if done_us is None else done_us - start_us,
             "wait": None if done_us is None else max(self._waits_us),
@@ -115,6 +122,8 @@ class RunNumbers:
                 candidates > 1 and term != open_term and term not in self._won_us
                 for term, candidates in Counter(self._elections).items()
             ),
+            "stale_reads": sum(read.is_stale for read in reads),
+            "current_reads": sum(not read.is_stale for read in reads),
         }
 
     def _read_change(self, record: Record) -> None:

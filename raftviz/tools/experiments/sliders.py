@@ -4,7 +4,7 @@ import re
 
 import attrs
 
-from raftviz.core.scenario.action_grammar import read_act
+from raftviz.core.scenario.action_grammar import read_act, read_speed
 from raftviz.core.scenario.cluster_grammar import SETTINGS, Setting, read_settings
 from raftviz.core.scenario.syntax_tree import (
     ActionStatement,
@@ -15,6 +15,7 @@ from raftviz.core.scenario.syntax_tree import (
 from raftviz.core.scenario.tokens import Token, TokenStream, tokenize
 from raftviz.core.scenario.typed_text import range_ends
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.server_settings import speed_words
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import duration_text, in_ms, ms_words, span_words
 from raftviz.raft.addresses import standard_name
@@ -26,7 +27,10 @@ MOST_POSITIONS = 100
 _USUAL_STEPS = 20
 """If a range names no step, it has at most this number of steps."""
 
-_SETTINGS = {setting.key: setting for setting in SETTINGS}
+_CLOCK = Setting("clock", "clock", read_speed, speed_words)
+"""The speed of a clock. Only an action can set it, whereas a ``cluster`` line cannot."""
+
+_SETTINGS = {setting.key: setting for setting in (*SETTINGS, _CLOCK)}
 
 
 @attrs.frozen
@@ -115,6 +119,8 @@ def read_slider(line: TokenStream, settings: Settings, *, is_list: bool = False)
         raise line.error("expected the name of a server, such as S3", line.words[line.at - 1])
     if server and setting.key == "sessions":
         raise line.error("all servers have the same limit of sessions. Remove “for”.", first)
+    if not server and setting is _CLOCK:
+        raise line.error("each server has its own clock. Add, for example, “for S1”.", first)
     label = line.quoted("a label") if line.peek() else setting.key.replace("_", " ")
     line.end()
     texts, numbers = zip(*(_shown(setting, line, word) for word in words), strict=True)

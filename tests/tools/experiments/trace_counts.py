@@ -7,7 +7,7 @@ from typing import Any
 
 
 def count_trace(lines: Iterable[str], start_us: int, end_us: int) -> dict[str, int | None]:
-    """Return the measures of a run in which each client sends one request, and leaders do not overlap."""
+    """Return the measures of a run in which each client sends one write, and leaders do not overlap."""
     every = [event for event in map(json.loads, lines) if "number" in event]
     roles: dict[str, str] = {}
     for event in every:
@@ -54,4 +54,6 @@ def count_trace(lines: Iterable[str], start_us: int, end_us: int) -> dict[str, i
         "elections": len(started),
         "timeouts": sum(event["old_role"] == "candidate" for event in having("election_started")),
         "split_votes": len({t for t in decided if terms.count(t) > 1} - won.keys()),
+        "stale_reads": 0,
+        "current_reads": 0,
     }

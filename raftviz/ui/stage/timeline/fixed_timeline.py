@@ -1,18 +1,22 @@
 """The timeline of a fixed time range, without a cursor or a session."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 import attrs
-from PySide6.QtCore import QRectF
-from PySide6.QtGui import QFontMetricsF, QPainter
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QColor, QFontMetricsF, QPainter
 
+from raftviz.core.properties.stale_reads import RequestOutcome, reads_and_writes
 from raftviz.core.sim.actions.types import Timeout
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.members import has_lease
 from raftviz.core.sim.time_display import SINCE_START
-from raftviz.core.sim.units import NEVER
+from raftviz.core.sim.units import NEVER, in_ms
+from raftviz.raft.server import Leader
+from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.chart_style import Style, clipped, colored, pen, write
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.geometry import Box
@@ -26,6 +30,8 @@ from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in
 from raftviz.ui.stage.timeline.shown_messages import election_legs, heartbeats_fit
+
+_LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
 
 
 class FixedTimeline:
@@ -52,7 +58,9 @@ class FixedTimeline:
         self._timers = timers
         rows = legs_in(self._index, start_us, end_us, self._head_us)
         self._chosen_legs = election_legs(self._index, rows) if only_elections else None
-        self._writes = [*_disk_writes(branch, self._head_us)]
+        self._writes = [*_periods(branch, self._head_us, lambda host, _: bool(host.disk.writes))]
+        self._leases = [*_leases(history, branch, self._head_us)]
+        self._outcomes = reads_and_writes(history, branch, start_us, self._head_us)
         # The arrow from a client says enough about its request.
         self._actions = {
             number
@@ -102,10 +110,15 @@ class FixedTimeline:
             )
         )
         words += tuple(_result_counts(picture, style))
+        words += tuple(
+            _outcome_labels(self._outcomes, picture, style, [word.box for word in words])
+        )
         with clipped(painter, QRectF(style.gutter, 0, width - style.gutter, height)):
             painter.translate(style.gutter, 0)
             paint_chart(painter, picture, style)
             self._paint_writes(painter, picture, style)
+            self._paint_leases(painter, picture, style)
+            self._paint_stale_reads(painter, picture, style)
             if self._timers:
                 marker_painter.paint_timers(painter, picture, style)
             marker_painter.paint_signs(painter, picture, style, ())
@@ -128,6 +141,33 @@ class FixedTimeline:
                         write(painter, box, text, style.small, theme.text)
                         break
 
+    def _paint_leases(self, painter: QPainter, picture: TimelinePicture, style: Style) -> None:
+        """Paint each lease as a bar above its leader's line, where the requests of clients arrive."""
+        metrics, theme, lanes = QFontMetricsF(style.small), style.theme, picture.lanes
+        height = min(metrics.height(), lanes.pitch / 2)
+        fill = QColor(theme.good)
+        fill.setAlphaF(0.18)
+        for lane, start_us, end_us in self._leases:
+            left, right = max(picture.scale.x(start_us), 0.0), picture.scale.x(end_us)
+            box = QRectF(left, lanes.y(lane) - 9 * style.unit - height, right - left, height)
+            if box.width() <= 0:
+                continue
+            colored(painter, pen(theme.good, 1.0), fill).drawRoundedRect(box, 2, 2)
+            until = f" until {in_ms(end_us - self._start_us):,.0f} ms"
+            label = box.adjusted(4, 0, -4, 0)
+            for text in ("lease" + (until if end_us < self._head_us else ""), "lease"):
+                if metrics.horizontalAdvance(text) <= label.width():
+                    write(painter, label, text, style.small, theme.text, _LEFT)
+                    break
+
+    def _paint_stale_reads(self, painter: QPainter, picture: TimelinePicture, style: Style) -> None:
+        """Cover the green dot of each stale result with a red one."""
+        radius = 4.5 * style.unit
+        for outcome in self._outcomes:
+            if outcome.is_stale:
+                center = QPointF(picture.scale.x(outcome.time_us), picture.lanes.y(0))
+                colored(painter, None, style.theme.broken).drawEllipse(center, radius, radius)
+
     def _label_row(self, style: Style) -> float:
         """Return the height that the labels of actions and results need above the clients' line."""
         return 12 * style.unit if self._index.has_clients else 0.0
@@ -146,16 +186,56 @@ def _told_action(index: TimelineIndex, mark: ActionMark) -> str:
     return words and f"we {words}"
 
 
-def _disk_writes(branch: Branch, head_us: int) -> Iterator[tuple[int, int, int]]:
-    """Yield the server, the start and the end of each period in which a disk has pending writes."""
+def _periods(
+    branch: Branch, head_us: int, holds: Callable[[Host, int], bool]
+) -> Iterator[tuple[int, int, int]]:
+    """Yield the server, the start and the end of each period in which a condition holds.
+
+    ``holds`` receives a server's state, and the number of events so far.
+    """
     since_us: dict[int, int] = {}
-    for record in branch.records(0, branch.count_at(head_us)):
+    for count, record in enumerate(branch.records(0, branch.count_at(head_us)), 1):
         if isinstance(host := record.after, Host):
-            if host.disk.writes:
+            if holds(host, count):
                 since_us.setdefault(host.id, record.time_us)
             elif host.id in since_us:
                 yield host.id, since_us.pop(host.id), record.time_us
     yield from ((server, start_us, head_us) for server, start_us in since_us.items())
+
+
+def _leases(history: History, branch: Branch, head_us: int) -> Iterator[tuple[int, int, int]]:
+    """Yield the server, the start and the end of each period in which a leader has a lease."""
+
+    def holds(host: Host, count: int) -> bool:
+        role = host.server.role
+        if not isinstance(role, Leader) or role.tasks.lease_until <= 0:
+            return False  # Most runs have no leases, and need not look up the options.
+        network = history.network_at(branch, count)
+        return has_lease(host, network.current_options(history.settings.options, host.id))
+
+    return _periods(branch, head_us, holds)
+
+
+def _outcome_labels(
+    outcomes: list[RequestOutcome], picture: TimelinePicture, style: Style, taken: list[Box]
+) -> Iterator[Word]:
+    """Yield labels such as “get x: 1” at the clients' line, where they have room. Stale reads come first.
+
+    The label of a write ends at its dot, and that of a read begins there, so a read can closely follow a write.
+    """
+    metrics = QFontMetricsF(style.font)
+    y, gap = picture.lanes.y(0), 4 * style.unit
+    for outcome in sorted(outcomes, key=lambda outcome: not outcome.is_stale):
+        result = "no response" if outcome.result is None else outcome.result
+        text = for_display(f"{outcome.command}: {result}{' (stale)' if outcome.is_stale else ''}")
+        wide = metrics.horizontalAdvance(text)
+        left = picture.scale.x(outcome.time_us) - (0 if outcome.is_read else wide)
+        for top in (y - gap - metrics.height(), y + gap):
+            box = Box(max(0, min(left, picture.scale.width - wide)), top, wide, metrics.height())
+            if not any(map(box.grown(4, 0).touches, taken)):
+                taken.append(box)
+                yield Word(text, box, "broken" if outcome.is_stale else "text")
+                break
 
 
 def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:

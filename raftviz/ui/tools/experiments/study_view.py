@@ -171,8 +171,12 @@ class StudyView(QWidget):
 
 def timeline_key(study: SliderStudy) -> str:
     """Return the sentences that explain the symbols in the timeline of a study."""
-    key = "Slanted lines are messages, and green dots are tickets."
+    sells_seats = study.scenario.settings.options.machine == "seats"
+    results = "tickets" if sells_seats else "responses to clients"
+    key = f"Slanted lines are messages, and green dots are {results}."
     if study.is_about_elections:
         key += " Most heartbeats, entries, refusals and retries are not drawn."
+    if study.scenario.settings.options.reads == "lease":
+        key += " Crosses are lost messages. A pale green bar above a leader is its lease."
     bars = "Gray bars are timers until a leader is known, striped bars candidates, and colored bars leaders."
     return f"{key} {bars}" if study.shows_timers else key

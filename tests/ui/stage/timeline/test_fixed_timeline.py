@@ -15,6 +15,7 @@ from raftviz.ui.stage.timeline import fixed_timeline
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.chart_recorder import recorded
+from tests.tools.experiments.lease_study import EXACT, SLOW, lease_run
 
 pytestmark = pytest.mark.usefixtures("qapp")
 
@@ -156,3 +157,19 @@ def test_a_story_that_counts_or_varies_heartbeats_draws_them(monkeypatch, line) 
 
 def test_no_timer_continues_below_a_leader() -> None:
     assert len(figures(four_writes(timers=True))) == len(figures(four_writes()))
+
+
+def lease_timeline(clock: int) -> FixedTimeline:
+    run = lease_run(clock)
+    return FixedTimeline(run.history, run.branch, run.study.start_us, run.end_us)
+
+
+@pytest.mark.parametrize(("clock", "end"), [(EXACT, "500 ms"), (SLOW, "1,000 ms")])
+def test_the_bar_of_a_lease_ends_when_the_clock_of_its_leader_says_so(clock: int, end: str) -> None:
+    assert any(getattr(label, "text", "").endswith(end) for label in painted(lease_timeline(clock)))
+
+
+@pytest.mark.parametrize(("clock", "dots"), [(EXACT, 0), (SLOW, 1)])
+def test_only_a_stale_read_is_a_red_dot(clock: int, dots: int) -> None:
+    fills = [figure.fill for figure in figures(lease_timeline(clock))]
+    assert fills.count(LIGHT.broken.lower()) == dots
