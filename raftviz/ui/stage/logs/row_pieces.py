@@ -213,6 +213,10 @@ def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
     if marks.has_terms:
         last += f", {short_terms(f't{term}')}"
     titles = f"snapshot to {last}", f"snapshot {last}", *titles
+    # The block ends at its last index. The free columns before it show how much room it saves.
+    needed = max(text_width(text, size) for text in (titles[0], body.state)) + size
+    width = min(box.w, round(needed))
+    box = box._replace(x=box.x + box.w - width, w=width)
     return Piece(BlockLook(titles, size, term, body.state, commitment(index, body.known)), box)
 
 

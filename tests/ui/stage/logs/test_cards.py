@@ -163,6 +163,15 @@ def test_a_partial_snapshot_shows_its_progress():
     assert (bar.look.share, texts(line.look, line.box)) == (0.5, ["has half"])
 
 
+def test_a_snapshot_ends_at_its_last_index_and_frees_the_first_column():
+    requests = "request x=1 to S1; " * 6
+    table = table_at(board(f"elect S1 with S2; {requests}copy S1 -> S2; compact S1", "3").moment)
+    (block,) = (it.box for it in shown(table, looks.BlockLook))
+    first, last = (grid_for(table, ROOM).cell(index, 0) for index in (1, 6))
+    assert block.x > first.x + first.w
+    assert block.x + block.w == pytest.approx(last.x + last.w, abs=2)
+
+
 def test_a_fold_is_no_block():
     blocks = shown(table_with(3, 30), looks.FoldLook | looks.BlockLook)
     assert [type(it.look) for it in blocks] == [looks.FoldLook] * 3
