@@ -228,6 +228,12 @@ def test_only_the_entries_of_the_deciding_server_tell_of_commits() -> None:
     assert sum(tile.commit != "hidden" for tile in tiles) == own_count < len(tiles)
 
 
+@pytest.mark.parametrize("topic", ["majority", "leader-commit"])
+def test_a_server_that_counts_sees_all_cards_in_their_usual_order(topic) -> None:
+    session = deciding(topic)[0]
+    assert [row.server for row in table_at(session).rows] == sorted(session.moment.state.hosts)
+
+
 def test_a_candidate_sees_its_votes_in_the_servers_and_their_number() -> None:
     table = table_at(deciding("majority")[0])
     notes = [row.note.lines[0] for row in table.rows if row.note]

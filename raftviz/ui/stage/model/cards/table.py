@@ -366,7 +366,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     named = named_index(flight) if flight else None
     counts = named is None and not isinstance(me.role, Follower)
     rows = []
-    for server in dict.fromkeys(filter(None, (sender, you, *(hosts if counts else ())))):
+    for server in hosts if counts else dict.fromkeys(filter(None, (sender, you))):
         host = hosts[server]
         log = host.server.log
         if flight and named is not None:
