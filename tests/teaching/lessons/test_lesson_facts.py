@@ -148,20 +148,13 @@ def test_a_late_response_names_its_command() -> None:
     assert any(label and "new=4" in label.text for label in words)
 
 
-@pytest.mark.parametrize(
-    ("step", "written", "read"),
-    [
-        ("an-election-during-a-lease", "2", "1"),
-        ("can-a-lease-fail", "2", "1"),
-    ],
-)
-def test_a_read_is_stale_only_if_a_condition_is_missing(step: str, written: str, read: str) -> None:
-    run = step_of("reads", step)
+def test_a_read_is_stale_if_a_follower_votes_during_a_lease() -> None:
+    run = step_of("reads-with-leases", "a-read-at-the-old-leader")
     for _ in run.solving(run.current.step):
         pass
-    assert holds(run, f'committed("x={written}")')
-    *_, answer = run.current.answers.values()
-    assert received_result(answer.branch[answer.count - 1]) == read
+    assert holds(run, 'committed("x=2")')
+    answer, _ = run.current.answers.values()
+    assert received_result(answer.branch[answer.count - 1]) == "1"
 
 
 def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_catches_up() -> None:

@@ -1,14 +1,16 @@
 """Tests that the lessons about luck and about odd servers are true, and tests of the directive ``{futures}``."""
 
+from itertools import product
+
 import attrs
 import pytest
 
-from raftviz.core.properties.leases import CLOCKS
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.blocks import FuturesTask, Prose
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.futures_goals import OTHER_MOMENT, obstacles
+from raftviz.tools.experiments.sweep import run_study
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
@@ -36,9 +38,8 @@ def perform(run, text):
     assert not run.session.run_statements(statements)
 
 
-def solved(step, before=""):
+def solved(step):
     run = step_of(ODD, step)
-    perform(run, before)
     for _ in run.solving(run.current.step):
         pass
     assert run.current.is_done
@@ -51,10 +52,6 @@ def waited_ms(run):
     assert holds(run, "waiting == 0")
     sent_us = max(record.time_us for record in session.branch.acts(0, session.count))
     return (session.time_us - sent_us) / 1_000
-
-
-def violations(run):
-    return run.session.checker.violations_at(run.session.branch, run.session.count)
 
 
 def test_the_crash_leaves_one_older_log_and_one_uncommitted_entry():
@@ -97,8 +94,7 @@ def test_a_thousand_futures_have_the_count_and_the_interval_of_the_text():
     ("step", "took_ms"),
     [
         ("do-you-remember", 22),
-        ("a-slow-follower", 22),
-        ("a-slow-leader", 121),
+        ("the-disk-of-the-leader", 121),
         ("write-and-send-in-parallel", 21),
     ],
 )
@@ -108,42 +104,36 @@ def test_a_command_takes_as_long_as_the_explanation_says(step, took_ms):
     assert f"{took_ms} ms" in run.current.step.all(Question)[0].because
 
 
-def test_without_the_fast_follower_a_command_waits_for_the_slow_one():
-    run = step_of(ODD, "a-slow-follower")
-    perform(run, "disk 100ms for S3\ncrash S2\nrequest x=2 to S1 from C1\nuntil answered == 2")
-    assert waited_ms(run) == 121
-
-
 def test_the_lease_lasts_400_ms():
-    settings = step_of(ODD, "do-you-remember").lesson.settings
+    settings = step_of(ODD, "one-fast-clock").current.step.study.scenario.settings
     assert settings.cluster.lease_beats * settings.heartbeat_us == 400_000
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("played_ms", [1, 77, 310])
-def test_only_the_fast_follower_causes_a_stale_read_whenever_the_student_acts(played_ms):
-    safe = solved("a-fast-clock-on-the-leader", f"run {played_ms}ms")
-    assert holds(safe, "waiting == 1")
-    assert not violations(safe)
-    stale = violations(solved("a-fast-clock-on-a-follower", f"run {played_ms}ms"))
-    assert {violation.property.name for violation in stale} == {"current_reads", "linearizability"}
-    assert all(
-        violation.assumption.name == CLOCKS and "S3" in violation.assumption.cause
-        for violation in stale
-    )
-
-
+@pytest.mark.long
 @pytest.mark.parametrize(
-    ("step", "change"),
+    ("name", "step", "solutions"),
     [
-        ("a-fast-clock-on-the-leader", ""),
-        ("a-fast-clock-on-a-follower", ""),
-        ("a-fast-clock-on-the-leader", "clock 200% for S3"),
+        (ODD, "slow-followers", ["100ms 100ms"]),
+        (ODD, "two-slow-disks", ["on 1ms", "on 25ms"]),
+        (ODD, "one-fast-clock", ["100% 175%", "100% 200%"]),
+        ("reads-with-leases", "the-clock-of-the-leader", ["60%", "70%", "80%"]),
+        ("reads-with-leases", "a-safety-margin", ["20%"]),
     ],
 )
-def test_a_follower_with_a_correct_clock_protects_the_lease(step, change):
-    run = step_of(ODD, step)
-    perform(run, f"{change}\nrun 100ms\npartition S1 | S2 S3\nrun 320ms")
+def test_only_the_values_that_the_text_explains_meet_the_goal(name, step, solutions):
+    study, found = step_of(name, step).current.step.study, []
+    for chosen in product(*(enumerate(slider.values) for slider in study.sliders)):
+        positions, values = zip(*chosen, strict=True)
+        result = run_study(study, positions)
+        assert not result.notes
+        if result.meets_goal:
+            found.append(" ".join(values))
+    assert found == solutions
+
+
+def test_a_follower_with_a_correct_clock_protects_the_lease():
+    run = step_of(ODD, "do-you-remember")
+    perform(run, "clock 200% for S3\nrun 100ms\npartition S1 | S2 S3\nrun 320ms")
     perform(run, "request get x to S1 from C2\nrun 30ms")
     assert holds(run, "answered == 2 and leaders == 1")
 

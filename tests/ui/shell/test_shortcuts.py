@@ -164,12 +164,13 @@ def test_lessons_and_guides_show_the_keys_of_macos() -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("macos")
 def test_the_hints_of_a_lesson_show_the_keys_of_macos(person: Person) -> None:
-    person.window.lessons.open(str(shipped_folder() / "46-one-odd-server.md"))
-    person.window.lessons.steps.go(1)
+    person.window.lessons.open(str(shipped_folder() / "40-changing-members-and-leaders.md"))
+    person.window.lessons.steps.go(6)
+    person.window.lessons.tasks.open_hint()
     person.window.lessons.tasks.open_hint()
     texts = " ".join(label.text() for label in person.window.findChildren(QLabel))
-    assert "⇧R" in texts
-    assert "Shift+R" not in texts
+    assert "⇧U" in texts
+    assert "Shift+U" not in texts
 
 
 def unconverted(node: ast.AST) -> Iterator[ast.Constant]:

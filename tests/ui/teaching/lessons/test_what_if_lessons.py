@@ -84,21 +84,23 @@ def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("step", "server", "row", "text", "answer"),
+    ("row", "text", "condition"),
     [
-        ("a-slow-follower", 3, "Disk", "100", 0),
-        ("a-fast-clock-on-a-follower", 3, "Clock", "200", 1),
+        ("Disk", "100", "disk_time(S3) == 100 and disk_time(S1) < 100"),
+        ("Clock", "200", "clock_speed(S3) == 200 and clock_speed(S1) == 100"),
     ],
 )
-def test_one_server_is_changed_in_the_popover(person, step, server, row, text, answer):
-    student = Student(person, "one-odd-server")
-    student.go_to(step)
-    person.click_server(server)
+def test_one_server_is_changed_in_the_popover(person, tmp_path, row, text, condition):
+    path = tmp_path / "odd.md"
+    step = f"\n# Odd\n\nUse *Network*.\n\n```{{until}} Change only S3.\n{condition}\n```\n"
+    solution = "\n```{solution}\ndisk 100ms for S3\nclock 200% for S3\n```\n"
+    path.write_text(FIVE + step + solution, encoding="utf-8")
+    student = Student(person, str(path))
+    person.click_server(3)
     student.press("Shift+R")
     type_value(person.window.cluster_settings.popover.editors[row], text)
     student.press("Escape")
-    assert student.answer(answer) == answer
-    student.go_on()
+    assert student.run.current.is_done
 
 
 @pytest.mark.slow
