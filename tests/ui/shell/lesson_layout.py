@@ -8,6 +8,7 @@ from raftviz.ui.shell.lesson_view.step_height import WINDOW
 from raftviz.ui.shell.lesson_view.view import LessonView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stories.endings import EndingsView
+from raftviz.ui.teaching.lessons.column.step_operations import StepOperations
 from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.user import Person
@@ -35,7 +36,9 @@ def sentences_outside_column(window: MainWindow):
         if part.isVisible():
             yield f"the {type(part).__name__} is visible"
     own = *window.places.cards.values(), *window.stage.findChildren(EndingsView)
-    keys = [sliders.key for sliders in window.findChildren(StepSliders)]
+    keys = [
+        cover.key for kind in (StepSliders, StepOperations) for cover in window.findChildren(kind)
+    ]
     for label in window.places.findChildren(QLabel):
         is_sentence = label.isVisible() and label.text().endswith((".", "?", "!"))
         if is_sentence and label not in keys and not any(part.isAncestorOf(label) for part in own):

@@ -185,6 +185,8 @@ class ViewDirective(Block):
     hides_cards: bool = False
     """Whether the window omits the cards of the servers until the step's questions are answered."""
     diagram: DiagramRequest | None = attrs.field(default=None, repr=False)
+    shows_only_clients: bool = attrs.field(default=False, repr=False)
+    """Whether the clients' operations replace the cluster in the window, during the whole step."""
 
 
 @attrs.frozen

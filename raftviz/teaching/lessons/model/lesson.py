@@ -92,6 +92,11 @@ class LessonStep:
         return sum(passage.stop <= at for passage in self.passages[:-1])
 
     @property
+    def shows_only_clients(self) -> bool:
+        """Whether the clients' operations replace the cluster in the window."""
+        return any(watch.shows_only_clients for watch in self.all(ViewDirective))
+
+    @property
     def tasks(self) -> list[Task]:
         """The tasks of the step, in order."""
         return self.all(Task)

@@ -525,8 +525,9 @@ class _LessonReader:
             directive.is_yes(values, "pause", "no"),
             selected,
             "conclusions" in hidden,
-            read_details(values, directive.error, ("conclusions", "cards")),
+            read_details(values, directive.error, ("conclusions", "cards", "cluster")),
             hides_cards="cards" in hidden,
+            shows_only_clients="cluster" in hidden,
             diagram=read_diagram(directive, values, self.draft.bookmarks, self.servers),
         )
 

@@ -112,7 +112,7 @@ def _open_names(run: LessonRun) -> Iterator[str]:
 def needs_play_bar(run: LessonRun) -> bool:
     """Return whether the step has events to watch again, a clock that may run, or a task with a tool."""
     session, step = run.session, run.current
-    if run.secrecy.hides_cluster or step.study:
+    if run.secrecy.hides_cluster or step.study or step.step.shows_only_clients:
         return False
     start, present = step.student_start, run.reveals.present
     has_events = present.branch is not start.branch or present.count != start.count

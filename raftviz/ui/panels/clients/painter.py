@@ -6,7 +6,7 @@ from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.raft.addresses import Naming
-from raftviz.system.plurals import counted
+from raftviz.system.plurals import counted, ordinal
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.panels.clients.layout import Crowd, OperationBar, OperationsLayout
@@ -27,6 +27,8 @@ class Rows:
     height: float
     scroll: float
     times: TimeDisplay = SINCE_START
+    spread: int = 0
+    """The number of rows that share the whole height. With 0, the rows are compact."""
 
     @property
     def lanes(self) -> Lanes:
@@ -43,7 +45,14 @@ class Rows:
     def pitch(self) -> float:
         """The distance between two rows in pixels. In a low chart, the rows are closer together."""
         unit = self.style.unit
+        if self.spread:
+            return max(19 * unit, self.lanes.height / self.spread)
         return min(max(19 * unit, self.lanes.height / 3), 28 * unit)
+
+    @property
+    def is_roomy(self) -> bool:
+        """Whether a row has room for a line of text above its bars, and for another below them."""
+        return self.pitch >= 60 * self.style.unit
 
     def y(self, row: int) -> float:
         """Return the vertical center of a row."""
@@ -89,6 +98,8 @@ def paint_chart(
             painter.setPen(pen(style.theme.ring))
             for row in range(len(seen.clients)):
                 painter.drawLine(QLineF(0, rows.y(row), scale.width, rows.y(row)))
+            if rows.is_roomy:
+                _paint_ends(painter, seen, rows)
             for crowd in seen.crowds:
                 _paint_crowd(painter, crowd, rows)
             for bar in seen.bars:
@@ -104,6 +115,13 @@ def paint_chart(
         for row, client in enumerate(seen.clients):
             box = QRectF(0, rows.y(row) - high / 2, style.gutter - 10, high)
             write(painter, box, naming.name(client), style.bold, style.theme.text, RIGHT)
+
+
+def _paint_ends(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
+    """Paint a line through all rows at each response, to show which of the distant bars overlap."""
+    for bar in seen.bars:
+        if not bar.waits:
+            painter.drawLine(QLineF(bar.x1, rows.lanes.top, bar.x1, rows.lanes.bottom))
 
 
 def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bool) -> None:
@@ -141,22 +159,26 @@ def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bo
 def _paint_moments(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
     """Paint a dot for each moment on the lower edge of its bar, where it covers no text."""
     theme, unit = rows.style.theme, rows.style.unit
-    colored(painter, pen(theme.surface, unit), theme.text)
-    for client, time_us in seen.moments:
+    for number, (client, time_us) in enumerate(seen.moments, 1):
         x = rows.scale.x(time_us)
         center = rows.bar(seen.clients.index(client), x, x, 0.0).bottomLeft()
+        colored(painter, pen(theme.surface, unit), theme.text)
         painter.drawEllipse(center, 4.5 * unit, 4.5 * unit)
+        if rows.is_roomy:
+            box = QRectF(x - 20 * unit, center.y() + 5 * unit, 40 * unit, 16 * unit)
+            write(painter, box, ordinal(number), rows.style.bold, theme.text)
 
 
 def _paint_words(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
     style = rows.style
     for bar, text, left in placed_words(
-        seen, rows.scale.width, QFontMetricsF(style.small).horizontalAdvance
+        seen, rows.scale.width, QFontMetricsF(style.small).horizontalAdvance, above=rows.is_roomy
     ):
         color = style.theme.broken if bar.operation.unexplained else style.theme.text
-        write(
-            painter, rows.bar(bar.row, left, rows.scale.width, 1.0), text, style.small, color, LEFT
-        )
+        box = rows.bar(bar.row, left, rows.scale.width, 1.0)
+        if rows.is_roomy:
+            box.translate(0, -box.height())
+        write(painter, box, text, style.small, color, LEFT)
 
 
 def _paint_crowd(painter: QPainter, crowd: Crowd, rows: Rows) -> None:

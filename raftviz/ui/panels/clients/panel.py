@@ -48,6 +48,9 @@ _REACH_PX = 4.0
 _FIRST_SPAN_US = 660_000
 """A narrow chart shows this much time, so that a history of a few operations is visible at once."""
 
+_SPAN_STEP_US = 100_000
+"""The time axis of a whole history grows in such steps, so that its bars rarely move."""
+
 
 class ClientsChart(TimeChart):
     """A chart with one row per client and one bar per operation."""
@@ -56,6 +59,9 @@ class ClientsChart(TimeChart):
     """Emitted with the number of the event to which the user wants to go."""
     selected = Signal(object)
     """Emitted with the selected ``ChartOperation``, or with None if no operation is selected."""
+
+    fills_stage = False
+    """Whether the chart always shows the whole history, and spreads its rows over its height."""
 
     def __init__(self) -> None:
         super().__init__(first_span_us=_FIRST_SPAN_US)
@@ -117,9 +123,15 @@ class ClientsChart(TimeChart):
     def _rows(self) -> Rows:
         scroll = self.verticalScrollBar().value()
         times = self._moment.history.times if self._moment else SINCE_START
-        return Rows(self._style, self._window.scale, self.viewport().height(), scroll, times)
+        spread = len(self._operations.clients) if self.fills_stage and self._operations else 0
+        return Rows(
+            self._style, self._window.scale, self.viewport().height(), scroll, times, spread
+        )
 
     def _fit_rows(self) -> None:
+        if self.fills_stage:
+            end_us = (self._window.head_us // _SPAN_STEP_US + 1.5) * _SPAN_STEP_US
+            self._window.look_at(self._window.begins_us, end_us)
         count = len(self._operations.clients) if self._operations is not None else 0
         rows, bar = self._rows(), self.verticalScrollBar()
         height = rows.lanes.height

@@ -11,11 +11,12 @@ _MARGIN_PX = 5.0
 
 
 def placed_words(
-    chart: OperationsLayout, width: float, measure: Callable[[str], float]
+    chart: OperationsLayout, width: float, measure: Callable[[str], float], *, above: bool = False
 ) -> Iterator[tuple[OperationBar, str, float]]:
     """Yield each bar whose text has room, with the text and its left edge.
 
     ``width`` is the width of the chart, and ``measure`` returns the width of a text.
+    A text ``above`` its bar can be longer than the bar.
     """
     rows: dict[int, list[OperationBar | Crowd]] = {}
     parts: tuple[OperationBar | Crowd, ...] = (*chart.bars, *chart.crowds)
@@ -31,7 +32,10 @@ def placed_words(
             whole = command if part.waits else f"{command} → {part.operation.result or '–'}"
             needed = measure(whole) + 2 * _MARGIN_PX
             end = part.x1 + (WAITS_PX if part.waits else 0.0)
-            if needed <= part.x1 - start:
+            if above and end > 0 and needed - _MARGIN_PX <= following - start:
+                free = max(free, start + needed)
+                yield part, whole, start
+            elif needed <= part.x1 - start:
                 yield part, whole, start + _MARGIN_PX
             elif end > 0 and needed <= following - end:
                 free = end + needed

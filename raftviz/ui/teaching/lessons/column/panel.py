@@ -38,6 +38,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import open_steps
 
 if TYPE_CHECKING:
+    from raftviz.ui.teaching.lessons.column.step_operations import StepOperations
     from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 
 _LEAST_BELOW = 0.3
@@ -60,6 +61,7 @@ class LessonPanel(View):
         self._actions, self._pause = context.actions, context.controller.pause
         self._context, self._stage_parts = context, context.stage_parts
         self.sliders: StepSliders | None = None
+        self.operations: StepOperations | None = None
         self._links: tuple[QWidget, ...] = ()
         self._tool: Callable[[], QWidget | None] = lambda: None
         self.all_lessons = link_button(lessons.up_text, lessons.go_up)
@@ -378,6 +380,7 @@ class LessonPanel(View):
         """Show the current step of the open lesson."""
         run = self._shown_run = self.lessons.run
         self._show_sliders(run)
+        self._show_operations(run)
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
         is_slide = self.lessons.audience.slide_text is not None
         is_bare = is_slide or self.lessons.source is None or self.lessons.audience.votes_elsewhere
@@ -425,6 +428,14 @@ class LessonPanel(View):
                 self.buttons.on.setFocus()
             elif not self._page.contains_focus:
                 self._page.setFocus()
+
+    def _show_operations(self, run: LessonRun | None) -> None:
+        if self.operations is None and run is not None and run.current.step.shows_only_clients:
+            from raftviz.ui.teaching.lessons.column.step_operations import StepOperations  # noqa: PLC0415 - slow to import
+
+            self.operations = StepOperations(self._context)
+        if self.operations is not None:
+            self.operations.follow(self._theme)
 
     def _show_sliders(self, run: LessonRun | None) -> None:
         if self.sliders is not None and not self.sliders.is_current:

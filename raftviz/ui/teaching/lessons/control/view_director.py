@@ -91,4 +91,4 @@ class ViewDirector(QObject):
         self._select(next((server for server in selected if server not in unmarked), None))
         marked = highlighted_objects(watch.highlight, moment)
         self.watch, self.marked = watch, frozenset(marked)
-        self.directed.emit(watch.panels, marked)
+        self.directed.emit(() if watch.shows_only_clients else watch.panels, marked)
