@@ -39,12 +39,13 @@ FILES = Path(__file__).parent / "homework-7"
 
 REWRITTEN = {
     "Eve": (
+        "election-timeouts",
         "pre-vote-and-check-quorum",
         "what-is-committed",
         "why-raft-is-safe",
         "changing-members",
     ),
-    "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
+    "Fay": ("split-votes", "replicating-a-command", "why-raft-is-safe", "changing-members"),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 

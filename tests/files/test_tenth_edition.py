@@ -35,7 +35,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-10"
 
-REWRITTEN: set[tuple[str, str]] = set()
+REWRITTEN = {
+    ("Fay", "split-votes"),
+}
 """The students and lessons whose half-done steps have another run today, and so begin again."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Cy", "Dan", "Eve", "Fay"])

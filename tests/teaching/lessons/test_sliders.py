@@ -137,6 +137,7 @@ class TestTradeOffs:
     @pytest.mark.parametrize(
         ("name", "step"),
         [
+            ("split-votes", "random-timers-race"),
             ("election-timeouts", "repair-the-cluster"),
             ("election-timeouts", "shorter-election-timeouts"),
             ("batching-and-pipelining", "many-clients"),
