@@ -183,6 +183,8 @@ LABELS = {
 }
 """The words beside the mark of a change in a diagram."""
 
+IGNORED_LABEL = "ignored"
+
 LABELS_WITH_TERMS = {
     **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),
     Kind.VOTE: "votes[ in <term> {term}]",
@@ -192,9 +194,9 @@ LABELS_WITH_TERMS = {
 
 LABELS_OF_DECISIONS = {
     why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
-    why.IGNORE_REJECTION: "ignored",
-    extensions.IGNORE_VOTE_REQUEST: "ignored",
-    extensions.IGNORE_REMOVED: "ignored",
+    why.IGNORE_REJECTION: IGNORED_LABEL,
+    extensions.IGNORE_VOTE_REQUEST: IGNORED_LABEL,
+    extensions.IGNORE_REMOVED: IGNORED_LABEL,
     why.HOLD_COMMIT: "no commit",
 }
 

@@ -4,6 +4,8 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 
+from msgspec.structs import replace
+
 from raftviz.core.changes.change import Change, ChangeKind
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.session.retries import REQUESTS
@@ -13,6 +15,7 @@ from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.messages import (
+    AppendEntriesRequest,
     AppendEntriesResponse,
     InstallSnapshotResponse,
     Message,
@@ -20,6 +23,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, WIN_ELECTION
+from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.model import DiagramScope, Fate, MessageArrow
 
 RESPONSES = AppendEntriesResponse, InstallSnapshotResponse, PreVoteResponse, RequestVoteResponse
@@ -205,6 +209,8 @@ class ExchangeFinder:
         ):
             note, noted_at = DUPLICATE, created
         words = self._scope.words_of(flight)
+        if moment.secrecy.shows("heartbeats") and _serves_read(flight, self._branch[flight.cause]):
+            words = replace(words, is_routine=False)
         broadcast = origin if broadcast is None else broadcast
         return MessageArrow(flight, words, origin, end, fate, broadcast, note, noted_at)
 
@@ -216,6 +222,13 @@ class ExchangeFinder:
             if any(it.id == flight.id and isinstance(it, HeldFlight) for it in record.flights):
                 return number
         return last
+
+
+def _serves_read(flight: Flight, sending: Record) -> bool:
+    """Return whether a message asks a follower to confirm its leader, at which a read waits."""
+    role = sending.after.server.role if isinstance(sending.after, Host) else None
+    has_reads = isinstance(role, Leader) and bool(role.tasks.reads)
+    return has_reads and isinstance(flight.message, AppendEntriesRequest)
 
 
 def _counts_vote(record: Record, message: Message, term: int) -> bool:

@@ -10,6 +10,7 @@ from raftviz.core.changes.context import rank
 from raftviz.core.explain.findings.member_changes import change_between, members_after
 from raftviz.core.explain.findings.receipts import receipt_in, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.wordings.change_words import (
+    IGNORED_LABEL,
     LABELS,
     LABELS_OF_DECISIONS,
     LABELS_WITH_TERMS,
@@ -27,6 +28,7 @@ from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.log import Entry
+from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import HOLD_COMMIT, WIN_ELECTION
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
@@ -107,6 +109,8 @@ class MarkMaker:
         words = ", ".join(
             dict.fromkeys(filter(None, (*map(self._label, told[:_MOST_LABELS]), missing, value)))
         )
+        if not (told or words) and Kind.DECISION in self._shown and _is_too_old_for_reads(record):
+            return EventMark(number, record.part, Kind.DECISION, 0, IGNORED_LABEL, "", harmed_at)
         if not told:
             has_dot = is_key or (harmed_at < NEVER and not self.torn)
             return (
@@ -253,6 +257,22 @@ def _replaced_index(record: Record) -> int:
     old, new = record.before.server.log, record.after.server.log
     entries = old.slice(new.snapshot_index + 1, new.last_index)
     return next((entry.index for entry in entries if new.term_at(entry.index) != entry.term), 0)
+
+
+def _is_too_old_for_reads(record: Record) -> bool:
+    """Return whether a response has had no effect, because its heartbeat was sent before all waiting reads."""
+    event, before, after = record.event, record.before, record.after
+    if not (isinstance(event, Delivered) and isinstance(before, Host) and isinstance(after, Host)):
+        return False
+    message, old, new = event.flight.message, before.server.role, after.server.role
+    if event.waits or not (isinstance(old, Leader) and isinstance(new, Leader) and old.tasks.reads):
+        return False
+    return (
+        isinstance(message, AppendEntriesResponse)
+        and message.success
+        and message.round < old.tasks.reads[0].round
+        and (new.tasks.reads, new.match_index) == (old.tasks.reads, old.match_index)
+    )
 
 
 def is_refused_action(record: Record) -> bool:

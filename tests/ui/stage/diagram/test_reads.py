@@ -1,0 +1,32 @@
+"""What a diagram says about the responses that reach a leader while a read waits."""
+
+import pytest
+
+from raftviz.core.explain.wordings.change_words import IGNORED_LABEL
+from raftviz.ui.stage.diagram.selection import DiagramDraft, select
+from tests.core.sim.whiteboards import board, play
+from tests.ui.stage.diagram.sheets import labels_of, scope_of, sheet_of
+
+READ, WRITE = "request get x to S1 from C1", "request x=1 to S1 from C2"
+HOLD = "copy S1 -> S2 but hold response"
+
+
+@pytest.mark.parametrize(
+    ("moves", "is_ignored"),
+    [((HOLD, READ), True), ((READ, HOLD), False), ((WRITE, HOLD, READ), False), ((HOLD,), False)],
+    ids=["before the read", "after the read", "with a new entry", "without a read"],
+)
+def test_only_the_response_to_a_heartbeat_from_before_the_read_is_ignored(moves, is_ignored):
+    start = "elect S1 with S2 S3", "copy S1 -> S2 S3"
+    session = board("; ".join((*start, *moves, "release message S2 -> S1")), "5 reads=index")
+    labels = [label.text for label in labels_of(sheet_of(scope_of(session)))]
+    assert (IGNORED_LABEL in labels) is is_ignored
+
+
+@pytest.mark.parametrize(("read", "followers"), [(READ, {2, 3}), ("", set())])
+def test_heartbeats_are_drawn_if_a_read_waits_for_them(read, followers):
+    session = board(f"elect S1 with S2 S3; {WRITE}; copy S1 -> S2 S3", "5 reads=index")
+    first = session.count
+    play(session, f"{read}; copy S1 -> S2 S3")
+    (diagram,) = select([DiagramDraft(scope_of(session, first=first))])
+    assert {arrow.flight.source for arrow in diagram.arrows} & {2, 3} == followers
