@@ -1,4 +1,4 @@
-"""Finds the election timers that matter: those that expire, and those of servers that know no leader.
+"""Finds the election timers that matter: those that expire or come close, and those of servers without a leader.
 
 A timer that the next heartbeat resets tells nothing that the heartbeat does not show.
 """
@@ -39,7 +39,9 @@ def _has_timer(host: Host, now_us: int) -> bool:
 def ended_timer(number: int, record: Record, before: Host, after: Host) -> TimerBar | None:
     """If the event with this number ended a timer that matters, return the timer."""
     has_expired, now_us = type(record.event) is TimedOut, record.time_us
-    if not has_expired and before.server.leader_id and (after.server.leader_id or not after.is_up):
+    is_half_over = 2 * now_us > before.timer_from_us + before.timer_us
+    has_leader = before.server.leader_id and (after.server.leader_id or not after.is_up)
+    if has_leader and not (has_expired or is_half_over):
         return None
     is_same = (before.timer_from_us, before.timer_us) == (after.timer_from_us, after.timer_us)
     if (is_same and after.is_up) or not _has_timer(before, now_us):

@@ -416,6 +416,18 @@ def test_timers_that_heartbeats_reset_have_no_bar() -> None:
     assert max(timer.end_us for timer in picture_of(world, index_for(world)).timers) < ms(400)
 
 
+def test_a_timer_that_outlasts_a_partition_has_a_bar() -> None:
+    world = played(ms(600))
+    follower = next(host for host in world.hosts.values() if host.server.leader_id != host.id)
+    perform(world, act_from_text(f"partition S{follower.id}", 5))
+    world.run_until(follower.timer_us - ms(70))
+    perform(world, acts.Heal())
+    world.run_until(follower.timer_us)
+    timer = index_for(world).timers[-1]
+
+    assert (timer.start_us, timer.has_expired) == (follower.timer_from_us, False)
+
+
 def test_timers_do_not_reveal_a_hidden_timeout() -> None:
     index = index_for(played(ms(900)))
     timers = timeline_picture(index, CLOSE, LANES, ms(900), known_count=0).timers
