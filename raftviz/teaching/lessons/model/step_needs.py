@@ -83,6 +83,14 @@ def needs_mishaps(lesson: Lesson, step: LessonStep) -> bool:
     return bool(step.tasks) and (is_used or _student_chooses(lesson))
 
 
+def only_reads(lesson: Lesson, step: LessonStep) -> bool:
+    """Return whether *Read* alone solves a step, so that the cards need no buttons."""
+    solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
+    done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
+    are_reads = all(_tools_for(act) == ["read-from"] for act in done)
+    return bool(done) and are_reads and not _student_chooses(lesson)
+
+
 def suspect_rules(lesson: Lesson, number: int) -> list[str]:
     """Return the rules that can contain the hidden bug, if the step with this index is the search for it."""
     searching = None

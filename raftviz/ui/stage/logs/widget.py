@@ -80,6 +80,7 @@ class LogsView(PaintedArea):
         """The room for all stops of a slide. It applies from the next frame on."""
         self.is_in_lesson = False
         self._step_needs_mishaps = False
+        self._step_needs_moves = True
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, key_of)
         self.moves = RowsInput(self, self._repaint)
         self.moves.top_passed.connect(self._select_newest_commit)
@@ -309,6 +310,12 @@ class LogsView(PaintedArea):
             self._step_needs_mishaps = needed
             self._fit()
 
+    def set_moves_needed(self, *, needed: bool) -> None:
+        """Set whether the cards offer moves in the current step of a lesson."""
+        if needed != self._step_needs_moves:
+            self._step_needs_moves = needed
+            self._fit()
+
     def _basis(self, table: LogsTable) -> tuple[object, ...]:
         """Return all that a new frame can change in the picture, except the buttons."""
         return (
@@ -380,7 +387,8 @@ class LogsView(PaintedArea):
         grid, self.moves.model, self.moves.offers = self.grid, None, None
         state = self._frame.state if self._frame and grid.room.has_menus else None
         staging = state.moment.staging if state and not self._only_answers else None
-        is_free = staging and (not staging.hides_moves or self.offers_skip())
+        is_needed = self._step_needs_moves or not self.is_in_lesson
+        is_free = staging and (self.offers_skip() if staging.hides_moves else is_needed)
         if state and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._is_editing
             repeats = self._step_needs_mishaps or not self.is_in_lesson

@@ -1,8 +1,10 @@
 """The picture of a lesson marks the cause of a harm, and does not answer an open question."""
 
+import attrs
 import pytest
 
 from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk_step
@@ -24,7 +26,8 @@ def test_both_sales_of_one_seat_are_marked() -> None:
 
 
 def test_no_tally_tells_what_a_leader_checks_before_a_read() -> None:
-    moment = begun("reads-with-read-index", "readindex").session.moment
+    moment = begun("reads-with-read-index", "two-responses-arrive").session.moment
+    moment = attrs.evolve(moment, secrecy=moment.secrecy.seen_from(Viewpoint(1, 0)))
     assert [*tallies_at(moment, moment.state.hosts.values())] == []
 
 

@@ -41,8 +41,8 @@ def click(window, name):
         ),
         ("clients#sessions-expire", "S1 +, S1 Copy to all, Ask again > S1, S1 Copy to all"),
         (
-            "reads-with-read-index#the-same-story-with-the-check",
-            "Play, Ask again > S3, S3 Heartbeat",
+            "reads-with-read-index#an-answer-for-ann",
+            "Ask again > S3, S3 Heartbeat",
         ),
         (
             "snapshots#a-snapshot-for-s1",
@@ -65,3 +65,11 @@ def test_the_visible_buttons_finish_a_step(shared_window, step, clicks):
         while person.session.playback.playing:
             person.wait(2, frames=1)
     assert student.run.current.is_done
+
+
+def test_the_cards_have_no_buttons_in_a_step_that_needs_only_a_read(shared_window):
+    person = at_step(shared_window, "reads-with-read-index", "a-stale-read").person
+    click(person.window, "Play")
+    while person.session.playback.playing:
+        person.wait(2, frames=1)
+    assert person.window.stage.logs.moves.offers is None
