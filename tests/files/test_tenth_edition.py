@@ -36,7 +36,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-10"
 
 REWRITTEN = {
+    ("Eve", "reads-with-read-index"),
+    ("Fay", "reads-with-read-index"),
     ("Fay", "split-votes"),
+    ("Eve", "reads-with-leases"),
 }
 """The students and lessons whose half-done steps have another run today, and so begin again."""
 
