@@ -6,10 +6,14 @@ The positions at which a student has reached the passages are not stored, becaus
 them again.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
+import attrs
+
+from raftviz.system.wide_text import SENTENCE_END
 from raftviz.teaching.lessons.markup.markdown import markdown, text_of
-from raftviz.teaching.lessons.markup.pointer_marks import POINTER
+from raftviz.teaching.lessons.markup.pointer_marks import POINTER, link_of
 from raftviz.teaching.lessons.model.blocks import (
     Block,
     Bugfix,
@@ -22,6 +26,9 @@ from raftviz.teaching.lessons.model.blocks import (
     ViewDirective,
 )
 from raftviz.teaching.lessons.model.questions import Question
+
+_STALE = "\ue000"
+"""A character for private use, which marks the place of a stale link while the markup is removed."""
 
 
 def passages_in(blocks: Sequence[Block]) -> Iterator[range]:
@@ -88,6 +95,38 @@ def plain_paragraphs(blocks: Iterable[Block]) -> list[str]:
             case Question():
                 texts.append(block.question)
     return [" ".join(text.split()) for text in texts if text.strip()]
+
+
+def lasting_paragraphs(blocks: Iterable[Block], stale_links: Collection[str]) -> list[str]:
+    """Return the plain paragraphs, with an ellipsis in place of the sentences that have a stale link.
+
+    The first sentence always stays, because students recognize a passage by its beginning.
+    """
+
+    def marked(pointer: re.Match[str]) -> str:
+        return (
+            pointer[0].replace("[", f"[{_STALE}", 1)
+            if link_of(pointer) in stale_links
+            else pointer[0]
+        )
+
+    marked_blocks = (
+        attrs.evolve(block, text=POINTER.sub(marked, block.text))
+        if isinstance(block, Prose)
+        else block
+        for block in blocks
+    )
+    paragraphs: list[str] = []
+    for paragraph in plain_paragraphs(marked_blocks):
+        kept = ""
+        for sentence in SENTENCE_END.split(paragraph):
+            is_first = not (paragraphs or kept)
+            if is_first or _STALE not in sentence:
+                kept += sentence.replace(_STALE, "")
+            elif not kept.endswith("…"):
+                kept += " …"
+        paragraphs.append(kept.strip())
+    return paragraphs
 
 
 def has_only_words(block: Block) -> bool:

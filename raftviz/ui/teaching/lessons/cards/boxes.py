@@ -33,7 +33,7 @@ from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
-from raftviz.ui.base.widgets.labels import PROSE_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, PROSE_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import (
     Item,
     StretchedItem,
@@ -55,6 +55,9 @@ _MARK_PX = 20
 
 REPAIR = "The code that you receive contains a bug. Find and repair it."
 """The text for tasks in which students repair a rule."""
+
+LARGE_EXPLANATION = "large-explanation"
+"""The name of the labels whose text may shrink if the column has too little room."""
 
 
 def mark_icon(theme: Theme, *, right: bool | None) -> QIcon:
@@ -115,6 +118,8 @@ def explanation_label(
     """Return a label for the explanation of an answer, which is written in Markdown."""
     label = linked_label(lessons, scale=scale)
     label.setProperty("tone", tone)
+    if scale == EXPLANATION_SCALE:
+        label.setObjectName(LARGE_EXPLANATION)
     set_html(label, rich_sentences(text, theme, on_slide=lessons.audience.sees_slide))
     if "href=" not in label.text():
         label.setTextInteractionFlags(Qt.TextInteractionFlag.NoTextInteraction)

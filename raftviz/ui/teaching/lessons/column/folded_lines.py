@@ -1,14 +1,17 @@
 """The folded texts of a step, with one line each. An earlier text stays whole if it can."""
 
-from collections.abc import Callable
-
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtWidgets import QFrame
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.markup.pointer_marks import pointers_in
 from raftviz.teaching.lessons.model.blocks import Prose
-from raftviz.teaching.lessons.model.passages import folded_line, has_only_words, plain_paragraphs
+from raftviz.teaching.lessons.model.passages import (
+    folded_line,
+    has_only_words,
+    lasting_paragraphs,
+    plain_paragraphs,
+)
 from raftviz.teaching.lessons.running.passage_texts import PassageText
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import is_won, only_plays
@@ -44,6 +47,8 @@ class FoldedLine(WrappingButton):
             block.text if isinstance(block, Prose) else block.linked_text for block in blocks
         )
         self.links = [link for source in sources for link, _ in pointers_in(source)]
+        self.stale_links: set[str] = set()
+        self._blocks = blocks
         self._mark, self._paragraphs = f"{mark}  ", [*map(native_keys, plain_paragraphs(blocks))]
         self.setProperty("won", is_won(run.current, text.blocks[0]))
         self.setFont(changed_font(self.font(), READING_SCALE))
@@ -59,8 +64,15 @@ class FoldedLine(WrappingButton):
             self.setToolTip("Show this passage with its picture.")
             self.clicked.connect(lambda _=False: lessons.steps.open_passage(text))
 
+    def set_stale_links(self, links: set[str]) -> None:
+        """Leave out the sentences with these links, which the picture no longer shows."""
+        if links != self.stale_links:
+            self.stale_links = links
+            self._paragraphs = [*map(native_keys, lasting_paragraphs(self._blocks, links))]
+            self._wrap()
+
     def set_whole(self, *, whole: bool) -> None:
-        """Show all words, or only one line."""
+        """Show all lasting sentences, or only one line."""
         self.is_whole = whole
         self._wrap()
 
@@ -101,7 +113,7 @@ class FoldedLines(QFrame):
         self._lines = [FoldedLine(text, run, lessons) for text in texts]
         column_layout(self, heading, *self._lines, margins=(0, 4, 0, 8), spacing=2)
 
-    def fit(self, room: QSize, may_stay: Callable[[FoldedLine], bool]) -> None:
+    def fit(self, room: QSize, *, may_open: bool) -> None:
         """Keep texts whole as far as the room allows.
 
         Prose gets the room before finished work, and a newer text before an older one.
@@ -112,7 +124,7 @@ class FoldedLines(QFrame):
         for line in sorted(newest_first, key=lambda line: line.passage_text.is_result):
             height = line.added_height(room.width())
             fits = line.has_only_words and not line.isChecked() and height <= spare
-            is_whole = fits and may_stay(line)
+            is_whole = fits and (line.is_whole or may_open)
             if is_whole:
                 spare -= height
             if is_whole != line.is_whole:

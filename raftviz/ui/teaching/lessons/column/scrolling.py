@@ -86,6 +86,12 @@ class StepArea(StretchingPageArea):
         lowest = _top(self, last) + last.height() + 2 * _MARGIN - self.viewport().height()
         bar.setValue(min(max(bar.value(), lowest), top))
 
+    def scroll_down_to(self, widget: QWidget) -> None:
+        """Show as much as possible of a widget and of what follows it. Never scroll up."""
+        _lay_out(self)
+        bar = self.verticalScrollBar()
+        bar.setValue(max(bar.value(), _top(self, widget)))
+
     def has_room_for(self, first: QWidget, last: QWidget) -> bool:
         """Return whether the widgets from ``first`` to ``last`` can be in view together."""
         return _top(self, last) + last.height() - _top(self, first) <= self.viewport().height()
@@ -103,8 +109,11 @@ class StepArea(StretchingPageArea):
         """Return the height that this area needs to show all above a widget, and this much of the widget."""
         return _top(self, widget) + height + self.more.sizeHint().height() + 2 * _MARGIN
 
-    def room_for(self, widget: QWidget) -> QSize:
-        """Return the largest size that a widget of the page can have without making anything scroll."""
+    def room_for(self, widget: QWidget | None) -> QSize:
+        """Return the largest size that a widget of the page can have without making anything scroll.
+
+        For None, return the room that all widgets leave.
+        """
         layout = page.layout() if (page := self.widget()) else None
         assert layout is not None
         room = self.contentsRect().size().shrunkBy(layout.contentsMargins())

@@ -14,13 +14,15 @@ from raftviz.ui.base.qt.announcements import announce, visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import is_reader_active, without_reader_events
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, PROSE_SCALE
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
-from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, TaskCard
+from raftviz.ui.teaching.lessons.cards.boxes import LARGE_EXPLANATION, QuestionCard, TaskCard
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard
 from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
@@ -64,6 +66,7 @@ class StepPage(StepArea):
         self.resized.connect(self._fit_earlier)
         self.resized.connect(self._request_fit)
         self.resized.connect(self._keep_newest_move)
+        self.resized.connect(self._keep_question)
         controller.state_changed.connect(self._request_fit)
         stage.canvas.renewed.connect(self._follow_stage)
         lessons.audience.poll_wanted.connect(self._focus_poll)
@@ -101,11 +104,13 @@ class StepPage(StepArea):
         before, folding = self._folding, run.folding
         self._folding = folding
         self._fit_moves()
+        self._fit_explanations()
         self._fit_earlier(is_new=True)
         self._request_fit()
         if same_step and folding == before:
             page.adjustSize()
             self.verticalScrollBar().setValue(at)
+        self._keep_question()
         shows_hint = same_step and run.current.hints > self._hints
         self._scroll_to_notice(run, widgets, same_step=same_step)
         self.pin(next_to_do(widgets))
@@ -168,16 +173,32 @@ class StepPage(StepArea):
         return super().event(event)
 
     def _fit_earlier(self, *, is_new: bool = False) -> None:
-        """Keep the earlier texts whole while they have room and their links hold."""
-
-        def may_stay(line: FoldedLine) -> bool:
-            # During playback, a text would open and fold with each message at which it points.
-            may_open = is_new or not self._controller.session.playback.playing
-            return (line.is_whole or may_open) and all(map(self._holds, line.links))
-
+        """Keep the sentences of earlier texts while they have room and their links hold."""
+        # During playback, a sentence would come and go with each message at which it points.
+        may_open = is_new or not self._controller.session.playback.playing
         for lines in self.findChildren(FoldedLines):
-            if lines.title == EARLIER:
-                lines.fit(self.room_for(lines), may_stay)
+            if lines.title != EARLIER:
+                continue
+            for line in lines.findChildren(FoldedLine):
+                stale = {link for link in line.links if not self._holds(link)}
+                line.set_stale_links(stale if may_open else stale | line.stale_links)
+            lines.fit(self.room_for(lines), may_open=may_open)
+
+    def _fit_explanations(self) -> None:
+        """If the page would scroll, give its large explanations the size of other prose."""
+        if self._lessons.audience.is_enlarged or self.room_for(None).height() >= 0:
+            return
+        for label in self.findChildren(QLabel, LARGE_EXPLANATION):
+            label.setObjectName("")
+            label.setFont(changed_font(label.font(), PROSE_SCALE / EXPLANATION_SCALE))
+
+    def _keep_question(self) -> None:
+        """If the page scrolls, let the earlier texts leave the view before an answered question does."""
+        run, page = self._lessons.run, self.widget()
+        if run and page and not (run.passages.opened or run.current.study):
+            card = page.findChild(QuestionCard)
+            if card and card.is_finished and page.findChild(FoldedLines):
+                self.scroll_down_to(card)
 
     def _holds(self, link: str) -> bool:
         if (run := self._lessons.run) is None:

@@ -1,4 +1,4 @@
-"""An earlier text stays whole while it has room and its links hold."""
+"""The sentences of an earlier text stay while they have room and their links hold."""
 
 import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
@@ -14,18 +14,22 @@ pytestmark = pytest.mark.slow
 
 PREMISE = "A majority is more than half of the servers. " * 3 + "END"
 TASK = "\n\n```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
+QUESTION = "\n```{predict} Is S1 down?\n- [x] Yes\n- [ ] No\nbecause: You have crashed it.\n```\n"
 
 
 @pytest.fixture
 def after_a_move(shared_window, tmp_path):
     person = shared_window.open(Session.of_settings(Settings()))
 
-    def begin(text=""):
-        student = Student(person, lesson_file(tmp_path, f"\n# Step\n{text}{PREMISE}{TASK}", FIVE))
-        crash(student, 5)
+    def begin(text="", server=5):
+        student = Student(
+            person, lesson_file(tmp_path, f"\n# Step\n{text}{PREMISE}{TASK}{QUESTION}", FIVE)
+        )
+        crash(student, server)
         return student
 
-    return begin
+    yield begin
+    person.window.panels["lessons"].view._page.limit_height(None)
 
 
 def crash(student, server):
@@ -34,19 +38,30 @@ def crash(student, server):
     student.person.window.controller.pause()
 
 
-def is_whole(student):
+def shown_words(student):
     for _ in range(3):
         QApplication.processEvents()
-    return QPushButton.text(student.place.findChild(FoldedLine)).endswith("END")
+    return QPushButton.text(student.place.findChild(FoldedLine))
+
+
+def is_whole(student):
+    return shown_words(student).endswith("END")
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("link", ["fact:not crashed(S2)", "timer:S2"])
-def test_a_text_is_whole_until_its_link_fails(after_a_move, link):
-    student = after_a_move(f"[S2 runs]({link}). ")
-    assert is_whole(student)
+def test_a_failed_link_removes_only_its_sentence(after_a_move, link):
+    student = after_a_move(f"Look. [S2 runs]({link}). ")
+    assert "Look. S2 runs. A" in shown_words(student)
     crash(student, 2)
-    assert not is_whole(student)
+    assert "Look. … A" in shown_words(student)
+    assert is_whole(student)
+
+
+def test_a_text_keeps_its_first_sentence(after_a_move):
+    student = after_a_move("[S5 ran](fact:not crashed(S5)). ")
+    assert "S5 ran. A" in shown_words(student)
+    assert is_whole(student)
 
 
 def test_a_text_takes_only_the_room_that_the_task_leaves(after_a_move):
@@ -80,3 +95,28 @@ def test_a_click_on_a_whole_text_shows_its_picture(after_a_move):
 
 def test_a_text_with_a_table_folds(after_a_move):
     assert not is_whole(after_a_move("| a | b |\n|---|---|\n| 1 | 2 |\n\n"))
+
+
+def answered_card(student, height):
+    """Answer the question in a column of this height."""
+    student.place._page.limit_height(height)
+    student.person.window.lessons.steps.answer(0)
+    assert student.card.is_finished
+    shown_words(student)
+    return student.card
+
+
+def test_earlier_texts_leave_a_low_column_before_the_verdict(after_a_move):
+    student = after_a_move(server=1)
+    card = answered_card(student, 70)
+    assert card.visibleRegion().contains(card.rect().topLeft())
+    assert student.place.findChild(FoldedLine).visibleRegion().isEmpty()
+
+
+@pytest.mark.long
+def test_an_explanation_is_smaller_in_a_low_column(after_a_move):
+    large, small = (
+        answered_card(after_a_move(server=1), height).verdict.font().pointSizeF()
+        for height in (None, 90)
+    )
+    assert small < large

@@ -49,19 +49,20 @@ class WordsPointAtWhatIsDrawn(WalkCheck):
 
 
 class WholeTextsHoldAndFit(WalkCheck):
-    """An earlier text that is whole has no stale link, and does not make the column scroll."""
+    """An earlier text that is whole knows its stale links, and does not make the column scroll."""
 
     def at_rest(self, _picture):
         run, page = self.window.lessons.run, self.window.panels["lessons"].view._page
         whole = [line for line in page.findChildren(FoldedLine) if line.is_whole]
         if whole and (pixels := page.verticalScrollBar().maximum()):
             yield f"the column scrolls by {pixels} pixels"
-        for block in (
-            run.current.block_at(at) for line in whole for at in line.passage_text.blocks
-        ):
+        places = [(line, at) for line in whole for at in line.passage_text.blocks]
+        for line, at in places:
+            block = run.current.block_at(at)
             for link, _ in pointers_in(block.text if is_narration(block) else block.linked_text):
                 pointer = read_pointer(link, run.lesson.servers)
-                if not pointer_holds(pointer, self.window.stage, run.session):
+                holds = pointer_holds(pointer, self.window.stage, run.session)
+                if not holds and link not in line.stale_links:
                     yield f"the text in line {block.line} is whole, but “{link}” is stale"
 
     while_exploring = at_rest
