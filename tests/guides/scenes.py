@@ -5,6 +5,7 @@ Scenes write their files to the current folder.
 
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from random import Random
 from unittest.mock import patch
@@ -16,10 +17,12 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.cli import commands
+from raftviz.core.reference.questions import SUMMARY_GUIDE, WATCH_LINK
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Crash, Elect, ReachVoters, Request
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.extras.check.check import check_program
@@ -33,6 +36,10 @@ from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stories.ending_diagrams import LEAST_MOVES
+from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.help.guide_page import PICTURE_LINK
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 from tests.extras.check.simulated_program import SimulatedProgram
 from tests.extras.report.sample_logs import write_etcd_logs
@@ -43,6 +50,12 @@ from tests.teaching.homework import graded_class
 from tests.ui.screenshots import situations
 
 SIZE = (1024, 640)
+
+DIAGRAM_SIZE = (740, 350)
+"""The page *Help* is nearly this wide, so the words of a diagram stay legible."""
+
+DRAWN_MOVES = {"commit_any_term": 5, "read_unconfirmed": 6, "stale_term_accepted": 6}
+"""These diagrams begin earlier than their stories, to show where the entries come from."""
 
 ASSIGNMENT = f"""{graded_class.HEAD}\
 - 6 points: [Leader election](lesson:a-leader-falls)
@@ -306,7 +319,40 @@ def terminal(window: MainWindow) -> QWidget:
     return label
 
 
-SCENES = {
+def missing_rule(change: str, window: MainWindow) -> QWidget:
+    """Draw the story of a stored verdict. The guide has neither its numbered sentences nor Raft's run."""
+    endings = of_changed_rule(change, NO_SECRETS, DRAWN_MOVES.get(change, LEAST_MOVES)).endings
+    assert endings is not None
+    scope = endings[0].titled_scope
+    scope = attrs.evolve(
+        scope,
+        title="Without this rule",
+        focus_words="the mistake",
+        stops=(scope.stops[0], scope.stops[-1]),
+        numbers=("",),
+    )
+    frame = QWidget()
+    view = DiagramView(window.looks.theme)
+    view.setParent(frame)
+    view.resize(*DIAGRAM_SIZE)
+    view.show_scopes([scope])
+    assert view.sheet is not None
+    assert view.sheet.is_whole, change
+    frame.resize(view.width(), round(view.sheet.height) + 6)
+    return frame
+
+
+_SUMMARY = (GUIDES / f"{SUMMARY_GUIDE}.md").read_text("utf-8")
+
+MISSING_RULES = {
+    picture[2]: link[2]
+    for picture, link in zip(
+        PICTURE_LINK.finditer(_SUMMARY), WATCH_LINK.finditer(_SUMMARY), strict=True
+    )
+}
+"""The changed rule for each picture of *Raft in ten pictures*, from the link below the picture."""
+
+SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
@@ -315,3 +361,4 @@ SCENES = {
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
+SCENES |= {name: partial(missing_rule, change) for name, change in MISSING_RULES.items()}

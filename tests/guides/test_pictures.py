@@ -2,19 +2,20 @@
 
 import pytest
 
+from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help.guide_page import PICTURE_LINK, picture_file
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from tests.guides.animation import ANIMATIONS
 from tests.guides.pictures import PICTURES
-from tests.guides.scenes import SCENES
+from tests.guides.scenes import MISSING_RULES, SCENES
 from tests.guides.tables import GUIDES
 
 TASK_GUIDES = [
     guide
     for reader, guides in guides_by_reader().items()
     for guide in guides
-    if reader != "Contributor"
+    if reader != "Contributor" and guide != SUMMARY_GUIDE
 ]
 
 
@@ -22,6 +23,12 @@ TASK_GUIDES = [
 def test_a_picture_follows_the_task(guide: str) -> None:
     _title, _task, picture, *_ = (GUIDES / f"{guide}.md").read_text("utf-8").split("\n\n")
     assert PICTURE_LINK.search(picture)
+
+
+def test_each_of_the_ten_rules_has_the_picture_of_its_run() -> None:
+    changes = [rule.link.place for rule in raft_questions(SUMMARY_GUIDE).values() if rule.link]
+    assert len(set(changes)) == 10
+    assert changes == [*MISSING_RULES.values()]
 
 
 def test_the_guides_show_exactly_the_scenes() -> None:

@@ -1,5 +1,7 @@
 """Reads the guide *Questions about Raft*, which is also the data of the search.
 
+*Raft in ten pictures* has the same form, with a rule in place of each question.
+
 A question has a heading and a paragraph with its answer. The Markdown comment ``[also]`` has other wordings
 for the search, and ``[rules]`` has the ids of the rules that link to the question.
 
@@ -22,6 +24,7 @@ import attrs
 from raftviz.resources import asset_path
 
 QUESTIONS_GUIDE = "questions"
+SUMMARY_GUIDE = "ten-pictures"
 
 WATCH_LINK = re.compile(r"\[Watch it\]\((\S+) '(.+)'\): (.+)")
 
@@ -61,22 +64,27 @@ def _watch_link(file: str, title: str, claim: str) -> WatchLink:
     return WatchLink(file, place, claim, outcome)
 
 
+def notes_in(text: str) -> dict[str, str]:
+    """Return the Markdown comments of a text by their names, such as ``also``."""
+    return dict(re.findall(r"(?m)^\[(\w+)\]: # \((.*)\)$", text))
+
+
 @cache
-def raft_questions() -> Mapping[str, RaftQuestion]:
+def raft_questions(guide: str = QUESTIONS_GUIDE) -> Mapping[str, RaftQuestion]:
     """Return the questions by their titles, in the order of the guide."""
-    text = asset_path("guides", f"{QUESTIONS_GUIDE}.md").read_text("utf-8")
+    text = asset_path("guides", f"{guide}.md").read_text("utf-8")
     questions = {}
     for part in text.split("\n## ")[1:]:
         chapter, *sections = map(str.strip, part.split("\n### "))
         for section in sections:
             title, answer, *_ = section.split("\n\n")
-            notes = dict(re.findall(r"(?m)^\[(\w+)\]: # \((.*)\)$", section))
+            notes = notes_in(section)
             link = WATCH_LINK.search(section)
             questions[title] = RaftQuestion(
                 chapter,
                 title,
                 " ".join(answer.replace("*", "").split()),
-                notes["also"],
+                notes.get("also", ""),
                 tuple(notes.get("rules", "").split()),
                 _watch_link(*link.groups()) if link else None,
             )

@@ -9,7 +9,7 @@ from markdown_it import MarkdownIt
 
 from raftviz.core.properties.properties import FIGURE_3
 from raftviz.core.reference.glossary import GLOSSARY, entry_of, plain_meaning
-from raftviz.core.reference.questions import QUESTIONS_GUIDE, raft_questions
+from raftviz.core.reference.questions import QUESTIONS_GUIDE, notes_in, raft_questions
 from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.reference.variant_pages import description_parts, safety_verdict
 from raftviz.files.scenario_files import read_scenario, read_text, shipped_scenarios
@@ -149,9 +149,14 @@ def guide_articles(guide: str) -> tuple[Article, ...]:
             sections[-1].append(text_of(token))
         elif token.type == "td_open" and before.type == "td_close":
             sections[-1][-1] += " ·"
-    return tuple(
+    introduction, *rest = (
         Article(
             "Guide", guide, heading, "\n".join(lines).replace("·\n", "· "), unshown=sections[0][0]
         )
         for heading, *lines in sections
     )
+    if wordings := notes_in(text.partition("\n## ")[0]).get("also"):
+        introduction = attrs.evolve(
+            introduction, names=tuple(wordings.split("? ")), unshown=wordings
+        )
+    return introduction, *rest

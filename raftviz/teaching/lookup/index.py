@@ -47,6 +47,8 @@ class ArticleIndex:
             self._titled[title_key(article.title)].append(article)
             for words in map(split_words, article.names):
                 self._named["".join(words)].append(article)
+                if article.kind == "Guide":
+                    self._titled[title_key(" ".join(words))].append(article)
                 if article.kind == "Glossary":
                     self._spellings.setdefault("".join(words), " ".join(words))
             texts = article.title, article.unshown, article.text, *dict(article.sections).values()
@@ -85,7 +87,7 @@ class ArticleIndex:
         return {self._rows[row][0] for row in self._ranked(kind, query)} if words else set()
 
     def titled(self, typed: str) -> list[Article]:
-        """Return the articles whose whole title was typed."""
+        """Return the articles whose whole title was typed. The names of a guide count as its titles."""
         return self._titled.get(title_key(typed), [])
 
     def has_same_verb(self, typed: str, title: str) -> bool:

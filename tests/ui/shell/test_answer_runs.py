@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QUrl
 from PySide6.QtWidgets import QAbstractButton
 
-from raftviz.core.reference.questions import raft_questions
+from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.ui.panels.history.rows import Kind, mark_rows
@@ -223,3 +223,18 @@ def test_an_answer_ends_on_the_way_back_to_a_lesson(person, own_lesson, command)
     watched(person, "any_leader")
     context.actions[command].trigger()
     assert (person.session, context.arrangement.situation) == before
+
+
+@pytest.mark.long
+def test_the_course_leads_to_the_summary_whose_links_play_their_bugs(person):
+    person.window.command_actions["lessons"].trigger()
+    person.window.findChild(QAbstractButton, SUMMARY_GUIDE).click()
+    guides = person.window.panels["guides"].view
+    for title, rule in raft_questions(SUMMARY_GUIDE).items():
+        assert guides.isVisible()
+        text = guides.page.document()
+        link = text.find("Watch it", text.find(title)).charFormat().anchorHref()
+        guides.page.anchorClicked.emit(QUrl(link))
+        assert person.window.stage.isVisible()
+        assert person.session.history.settings.variants == (rule.link.place,)
+        person.press("Esc")

@@ -5,6 +5,7 @@ from contextlib import closing
 
 import pytest
 
+from raftviz.core.reference.questions import SUMMARY_GUIDE
 from raftviz.teaching.lookup import articles
 from raftviz.teaching.lookup.articles import Article
 from raftviz.teaching.lookup.index import ArticleIndex
@@ -44,6 +45,7 @@ def index() -> Iterator[ArticleIndex]:
     with closing(ArticleIndex()) as texts:
         texts.add([*articles.question_articles(), *articles.glossary_articles()])
         texts.add([*map(command_article, COMMANDS), *TITLED.values()])
+        texts.add(articles.guide_articles(SUMMARY_GUIDE))
         yield texts
 
 
@@ -78,3 +80,9 @@ def test_a_question_without_an_answer_leaves_no_command_for_enter() -> None:
 def test_words_for_an_unfinished_action_find_the_same_answer(index, when):
     first, *_ = results(f"what happens if I crash the leader {when} write", index)
     assert first.title == "What happens to uncommitted entries when the leader changes?"
+
+
+@pytest.mark.parametrize("typed", ["summary", "cheat sheet"])
+def test_a_name_of_a_guide_finds_it_first(index: ArticleIndex, typed: str) -> None:
+    assert results(typed, index)[0].target == SUMMARY_GUIDE
+    assert not ranked_results(typed, [], index, (), is_question_open=False).lacks_answer

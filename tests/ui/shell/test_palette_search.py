@@ -8,7 +8,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
 from raftviz.core.analysis.clusters import position_at
-from raftviz.core.reference.questions import raft_questions
+from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lookup.articles import Article
@@ -343,5 +343,12 @@ def test_a_rule_links_to_its_questions(person: Person) -> None:
 @pytest.mark.long
 def test_the_guide_hides_its_answers_during_a_question(person: Person) -> None:
     choose(person, "split vote", "Question")
+    person.window.lessons.open(LESSON)
+    assert person.window.context.open_panel("guides").page.toPlainText().strip() == ANSWERS_WAIT
+
+
+@pytest.mark.long
+def test_the_summary_is_hidden_during_a_question(person: Person) -> None:
+    assert choose(person, "cheat sheet", "Guide").target == SUMMARY_GUIDE
     person.window.lessons.open(LESSON)
     assert person.window.context.open_panel("guides").page.toPlainText().strip() == ANSWERS_WAIT

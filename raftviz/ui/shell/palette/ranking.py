@@ -49,6 +49,7 @@ def ranked_results(
         texts.sort(key=lambda text: text.kind == "Scenario")
 
     first = [article for article in titled if article.kind == "Lesson"]
+    first += (article for article in titled if article.kind == "Guide" and article.names)
     first += map(command_article, named[:_FIRST_COMMANDS])
     if index and asks_for_action(typed) and not is_question:
         first += (hit for hit in commands if is_weak or index.has_same_verb(typed, hit.title))

@@ -8,7 +8,12 @@ from PySide6.QtCore import Qt, QUrl, Signal
 from PySide6.QtGui import QTextBlock, QTextCursor
 from PySide6.QtWidgets import QListWidget, QListWidgetItem
 
-from raftviz.core.reference.questions import QUESTIONS_GUIDE, WATCH_LINK, raft_questions
+from raftviz.core.reference.questions import (
+    QUESTIONS_GUIDE,
+    SUMMARY_GUIDE,
+    WATCH_LINK,
+    raft_questions,
+)
 from raftviz.core.session.session import Session
 from raftviz.resources import asset_path
 from raftviz.ui.base.qt.announcements import announce
@@ -23,6 +28,7 @@ _READERS = {
     "Student": (
         "getting-started",
         "questions",
+        "ten-pictures",
         "whiteboard",
         "what-if",
         "write-raft",
@@ -36,6 +42,9 @@ _READERS = {
 """The guides for each reader, in the order of the list. The README has the same groups."""
 
 ANSWERS_WAIT = "Answer the open question first. This guide could reveal its answer."
+
+_ABOUT_RAFT = QUESTIONS_GUIDE, SUMMARY_GUIDE
+"""These guides have runs to watch, and can reveal the answer to an open question."""
 
 _WATCH = "watch:"
 
@@ -103,9 +112,9 @@ class GuidesView(View):
     def _show(self, guide: str) -> None:
         text, numbers = self._texts[guide], count()
         self._hides_answers = self._is_question_open()
-        if guide == QUESTIONS_GUIDE and self._hides_answers:
+        if guide in _ABOUT_RAFT and self._hides_answers:
             text = ANSWERS_WAIT
-        elif guide == QUESTIONS_GUIDE:
+        elif guide in _ABOUT_RAFT:
             text = WATCH_LINK.sub(
                 lambda link: f"[Watch it]({_WATCH}{next(numbers)}): {link[3]}", text
             )
@@ -120,7 +129,7 @@ class GuidesView(View):
 
     def show_session(self, session: Session) -> None:  # noqa: ARG002 - an override
         """Hide the answers about Raft while a question is open."""
-        if self.guide == QUESTIONS_GUIDE and self._hides_answers != self._is_question_open():
+        if self.guide in _ABOUT_RAFT and self._hides_answers != self._is_question_open():
             self._show(self.guide)
 
     def set_theme(self, theme: Theme) -> None:
@@ -134,7 +143,9 @@ class GuidesView(View):
         if not self._is_link(href):
             return
         if href.startswith(_WATCH):
-            watchable = [question for question in raft_questions().values() if question.link]
+            watchable = [
+                question for question in raft_questions(self.guide).values() if question.link
+            ]
             self.watch_wanted.emit(watchable[int(url.path())])
             return
         link = _LINK.fullmatch(href)

@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.reference.questions import SUMMARY_GUIDE
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, own_file, read_file
@@ -28,6 +29,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
+from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.course_sheet import CourseSheet, chapter_card, course_row
 from raftviz.ui.teaching.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TESTS
 from raftviz.ui.teaching.home.job_sheets import command_tile
@@ -87,10 +89,12 @@ class LessonSheets:
             Tile(id_, title, about, partial(self._wanted.sheet.emit, id_)).arrange()
             for id_, title, about in entrances
         ]
+        summary = partial(show_guides, self._context, SUMMARY_GUIDE)
+        tiles.append(Tile(SUMMARY_GUIDE, "Summary", "Raft in ten pictures", summary).arrange())
         sheet = CourseSheet(*_COURSE, self._wanted, following)
         sheet.add_section("", cards, narrowest=210, most=4)
         sheet.column.setStretch(sheet.column.count() - 1, 1)
-        sheet.add_section("", tiles, narrowest=210, most=4)
+        sheet.add_section("", tiles, narrowest=165, most=5)
         return sheet
 
     def _row(self, item: CourseItem, following: CourseItem | None) -> Tile:
