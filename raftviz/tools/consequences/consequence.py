@@ -14,6 +14,7 @@ from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.raft.sentences import Text
+from raftviz.raft.state_machine import passenger_of
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.caution import Caution
 from raftviz.tools.consequences.delay import AwaitedEvent, GoalDelay, find_delay, goal_event
@@ -21,14 +22,13 @@ from raftviz.tools.consequences.double_sale import with_double_sale
 from raftviz.tools.consequences.future import Future, Scene, harms_of, play_scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
 from raftviz.tools.consequences.other_past import OtherPast, other_pasts
+from raftviz.tools.consequences.passenger_text import passenger_sentences
 from raftviz.tools.consequences.scene_text import scene_text
 
 Kind = Literal["harm", "delay", "none"]
 
 _MOST_LONG_ACTIONS = 11
 """The most scenes after the decision, if no short way to a harm exists."""
-
-NO_HARM_FOUND = "raftviz found no harm in this run, but you could not know this."
 
 NO_DELAY_FOUND = "Nothing breaks, and raftviz measured no delay in this run."
 
@@ -131,10 +131,10 @@ def find_plain_consequence(
     can_delay = not is_unsafe or decision.name == DELETE
     waiting = decided.fork()
     waiting.caution = None if is_unsafe else Caution(decision, answer)
+    risk = result_text.of_risk(decision, answer) if is_unsafe else ""
     if can_delay and (delay := (yield from find_delay(waiting, by_raft, decision))):
-        return teller.of_delay(delay, is_unsafe=is_unsafe)
-    ending = NO_HARM_FOUND if is_unsafe else NO_DELAY_FOUND
-    return teller.of_no_effect(decided, by_raft, ending, "This is what Raft does.")
+        return teller.of_delay(delay, risk)
+    return teller.of_no_effect(decided, by_raft, risk or NO_DELAY_FOUND, "This is what Raft does.")
 
 
 class _Teller:
@@ -192,21 +192,23 @@ class _Teller:
         if is_double_sale:
             if tickets_for_one_seat(receipts_at(rafts.world.moment)):
                 return None
-            yours, kept = result_text.of_double_sale(harmed.harm, harmed.world, (yours, kept))
+            yours, kept = result_text.of_double_sale(harmed.harm, harmed.world, yours)
         if self._decision.name in (LEAD, STEP_DOWN):
             decided = self.after(self._decision.right).world
             kept += result_text.of_later_role(self._decision.server.id, decided, rafts.world)
-        return self._consequence("harm", harmed, rafts, (yours, kept))
+        lost = None if is_double_sale else result_text.lost_entry(harmed.harm, harmed.world)
+        told = passenger_of(lost.text) if lost else ""
+        return self._consequence("harm", harmed, rafts, (yours, kept), told)
 
     def of_no_effect(self, decided: Future, by_raft: Future, yours: str, rafts: str) -> Consequence:
         decided.settle()
         by_raft.settle()
         return self._consequence("none", decided, by_raft, (yours, rafts))
 
-    def of_delay(self, delay: GoalDelay, *, is_unsafe: bool) -> Consequence:
+    def of_delay(self, delay: GoalDelay, risk: str) -> Consequence:
         yours, rafts = result_text.of_delay(delay, self._start.world)
-        endings = f"{yours} {NO_HARM_FOUND}" if is_unsafe else yours, rafts
-        found = self._consequence("delay", delay.yours, delay.rafts, endings)
+        endings = f"{yours} {risk}".strip(), rafts
+        found = self._consequence("delay", delay.yours, delay.rafts, endings, delay.goal.passenger)
         late, soon = result_text.delay_labels(delay, self._start.world)
         decided = len(self._start.world.branch) + 1
 
@@ -222,8 +224,9 @@ class _Teller:
         )
 
     def _consequence(
-        self, kind: Kind, yours: Future, rafts: Future, endings: tuple[str, str]
+        self, kind: Kind, yours: Future, rafts: Future, endings: tuple[str, str], told: str = ""
     ) -> Consequence:
+        """Tell the scenes, and add all passengers to Raft's ending, except the one that it has ``told``."""
         world, texts = self._start.fork().world, []
         for scene in yours.scenes:
             before, is_decisive = world.moment, kind == "harm" and scene is yours.scenes[-1]
@@ -232,8 +235,10 @@ class _Teller:
             texts.append(
                 scene_text(self._decision, scene.act, before, after, is_decisive=is_decisive)
             )
+        moments = self._start.world.moment, yours.world.moment, rafts.world.moment
+        fates = passenger_sentences(*moments, self._decision.server.id, told)
         return Consequence(
             kind,
             Continuation(yours.scenes, (*texts,), endings[0], self._past),
-            Continuation(rafts.scenes, (), endings[1], self._past),
+            Continuation(rafts.scenes, (), " ".join((endings[1], *fates)).strip(), self._past),
         )

@@ -7,7 +7,7 @@ from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.branch_statistics import is_leading
-from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.core.sim.decisions.decision import DELETE, NO_ENTRY, OpenDecision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import US_PER_S, duration_words
@@ -26,6 +26,8 @@ from raftviz.tools.consequences.future import HARMS
 RECOVERS = "After that, the cluster recovers anyway."
 
 WITHOUT_YOU = "The cluster has committed this entry anyway, so you fall behind."
+
+NO_HARM_FOUND = "This answer is a risk: it breaks nothing here, but it can in another run."
 
 _AGREEMENT = "No server executes a conflicting entry."
 
@@ -53,7 +55,7 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     if not (first and second):
         return unknown
     (old,), (new,) = first, second
-    if _is_confirmed(old, yours.moment) and _is_gone(old, later.server, yours):
+    if lost_entry(harm, yours):
         return _of_loss(old, is_kept=_is_confirmed(old, rafts.moment))
     both = (
         f"{voice.names(earlier.id)} executed {rival_words(old, new)}, "
@@ -62,14 +64,36 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     return f"As entry {harm.index}, {both}.", _AGREEMENT
 
 
-def of_double_sale(harm: Violation, yours: World, causes: tuple[str, str]) -> tuple[str, str]:
-    """Return the lines about two tickets for one seat. The lines about two leaders in a term stay as ``causes``."""
+def lost_entry(harm: Violation, yours: World) -> Entry | None:
+    """If a harm is the loss of a confirmed entry, return this entry."""
+    if harm.property not in HARMS or harm.property is ELECTION_SAFETY or harm.earlier < 0:
+        return None
+    earlier, later = yours.branch[harm.earlier].after, yours.branch[harm.event].after
+    if isinstance(earlier, Host) and isinstance(later, Host):
+        for entry in earlier.server.log.slice_with_compacted(harm.index, harm.index):
+            if _is_confirmed(entry, yours.moment) and _is_gone(entry, later.server, yours):
+                return entry
+    return None
+
+
+def of_risk(decision: OpenDecision, answer: int) -> str:
+    """Say why an answer is unsafe, although the search has found no harm."""
+    deletes = decision.name == DELETE and answer != NO_ENTRY
+    if deletes and (decision.right == NO_ENTRY or answer < decision.right):
+        return (
+            f"Entry {answer} had no conflict, so deleting it is a risk: "
+            "in another run, a commit relies on your copy."
+        )
+    return NO_HARM_FOUND
+
+
+def of_double_sale(harm: Violation, yours: World, cause: str) -> tuple[str, str]:
+    """Return the lines about two tickets for one seat. A line about two leaders in a term stays as the ``cause``."""
     first, second = tickets_for_one_seat(receipts_at(yours.moment))
     twice = f"{first.passenger} and {second.passenger} both get {first.result}."
-    once = "No seat is sold twice."
     if harm.property is ELECTION_SAFETY:
-        return f"{causes[0]} {twice}", f"{causes[1]} {once}"
-    return twice, once
+        return f"{cause} {twice}", ""  # The sentences about the passengers are enough.
+    return twice, "No seat is sold twice."
 
 
 def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]:

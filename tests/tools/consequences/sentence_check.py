@@ -13,12 +13,13 @@ from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.messages import (
     AppendEntriesResponse,
+    ClientRequest,
     ClientResponse,
     RequestVoteResponse,
 )
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
-from raftviz.tools.consequences import consequence
+from raftviz.tools.consequences import consequence, result_text
 from raftviz.tools.consequences.future import Future, play_scene
 
 FIELDS = {
@@ -348,7 +349,90 @@ def gives_tickets(run, server, passengers):
     return all(server in run.confirmers(one) for one in re.split(", | and ", passengers))
 
 
+# Links
+
+
+def arrivals(run):
+    return [record.event.flight for record in run.records if isinstance(record.event, Delivered)]
+
+
+def received(run, server, index):
+    messages = (flight.message for flight in arrivals(run) if flight.target == server)
+    return [it for sent in messages for it in getattr(sent, "entries", ()) if it.index == index]
+
+
+@says("<servers> confirms? <words> but keeps? <words>, because both have index <number> and term <number>")  # fmt: skip
+def keep_rival(run, servers, sent, kept, index, term):
+    return all(
+        names(sent, [entry for entry in received(run, server, index) if entry.term == term])
+        and names(kept, entries_of(run.servers[server], index, index))
+        and run.servers[server].log.term_at(index) == term
+        for server in servers
+    )
+
+
+@says("<servers> confirms? <words> without comparing it, because index <number> is in .*")
+def trust_snapshot(run, servers, sent, index):
+    return all(
+        names(sent, received(run, at, index)) and index <= run.servers[at].log.snapshot_index
+        for at in servers
+    )
+
+
+@says("After each rejection, <server> sends? earlier entries")
+def goes_back(run, leader):
+    responses = run.sent(AppendEntriesResponse)
+    return any(flight.target == leader and not flight.message.success for flight in responses)
+
+
+@says("<server> leads? without <words>")
+def leads_without(run, server, words):
+    committed = {entry for at in run.servers for entry in run.committed(at, ever=True)}
+    return names(words, committed - {*entries_of(run.servers[server])})
+
+
+@says("Your response still reaches <server>")
+def outlives_crash(run, server):
+    return reaches(run, run.me, {server}) and not run.world.hosts[run.me].is_up
+
+
+@says("<words> (?:sends the booking|send their bookings) again(?:, and get.*)?")
+def ask_again(run, passengers):
+    sent = [flight.message.command.text for flight in run.sent(ClientRequest, ever=True)]
+    return all(sent.count(f"book {name}") > 1 for name in re.split(", | and ", passengers))
+
+
 # Endings
+
+
+@says("<words>(?: sends the booking again, and)? gets seat <number>")
+def gets_seat(run, passenger, seat):
+    owners = {server.replica.values.get(f"seat {seat}") for server in run.servers.values()}
+    return passenger in owners and bool(run.confirmers(passenger))
+
+
+@says("<words>(?: send their bookings again, and)? get their tickets")
+def get_tickets(run, passengers):
+    return all(map(run.confirmers, re.split(", | and ", passengers)))
+
+
+@says("<words> (?:has no ticket|have no tickets)(?: yet)?")
+def lack_tickets(run, passengers):
+    each = re.split(", | and ", passengers)
+    return all(client_waits(run, name) or not run.confirmers(name) for name in each)
+
+
+@says("<words> (?:has no ticket|have no tickets), because <server> (?:is|are) not the leader")
+def asked_no_leader(run, passengers, server):
+    host = run.world.hosts[server]
+    is_leader = host.is_up and isinstance(host.server.role, Leader)
+    return lack_tickets(run, passengers) and not is_leader
+
+
+@says("Entry <number> had no conflict, so deleting it is a risk: .*")
+def had_no_conflict(run, index):
+    log, sent = run.decision.server.log, run.decision.flight.message.entries
+    return all(log.term_at(it.index) in (None, it.term) for it in sent if it.index <= index)
 
 
 @says("Term <number> has(?: had)? two leaders: <servers>")
@@ -610,6 +694,7 @@ def changes_only_the_term(run):
 
 @says("So no server without this entry can win an election|Raft still waits, because .*")
 @says("This is what Raft does|This protects the entry only while the members stay the same")
+@says("Only a broken rule lets such entries differ")
 @says("After that, the cluster recovers anyway")
 def names_nothing(run):
     return True
@@ -626,9 +711,9 @@ def statements_of(text):
             yield from (f"{subject} {predicate}" for predicate in predicates)
 
 
-VERBS = "also vote|answer|ask|commit|copie|copy|decide|delete|forget|give|install|learn|lose|mark|refuse|reject|send|start|step|take|vote|win"
+VERBS = "also vote|answer|ask|commit|confirm|copie|copy|decide|delete|forget|give|install|lead|learn|lose|mark|refuse|reject|send|start|step|take|vote|win"
 
-FIXED = {*statements_of(f"{consequence.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
+FIXED = {*statements_of(f"{result_text.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
 """The sentences that are the same for every run."""
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.system.generators import result_of
-from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, NO_HARM_FOUND, find_consequence
-from raftviz.tools.consequences.result_text import RECOVERS
+from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, find_consequence
+from raftviz.tools.consequences.result_text import NO_HARM_FOUND, RECOVERS
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.tools.consequences.decisions import HEAD, consequence
 
@@ -26,7 +26,8 @@ def test_on_a_flight_a_passenger_loses_a_ticket() -> None:
     head = HEAD.replace("no_op=off", "no_op=off machine=seats")
     _, found = consequence(OUTDATED.replace("x=1", "book Ann"), YES, head=head)
     endings = found.yours.ending, found.rafts.ending
-    assert endings == ("Ann loses her ticket.", "Ann keeps her ticket.")
+    rafts = "Ann keeps her ticket. Bob has no ticket, because S3 is not the leader."
+    assert endings == ("Ann loses her ticket.", rafts)
     assert any(text.startswith("Bob books at S3") for text in found.yours.texts)
 
 
@@ -63,11 +64,11 @@ def test_a_refused_vote_that_was_not_needed_is_not_called_a_delay() -> None:
     assert found.yours.ending == NO_DELAY_FOUND
 
 
-def test_an_unsafe_answer_that_only_delays_says_that_no_harm_was_found() -> None:
+def test_an_unsafe_answer_that_only_delays_says_why_it_is_unsafe() -> None:
     script = "timeout S1\nrun 50ms\nrequest x=1 to S1\nrun 50ms\nrequest x=2 to S1\nrun 15ms"
     _, found = consequence(script, 1, most=1, name="delete")
     assert found.kind == "delay"
-    assert found.yours.ending.endswith(f". {NO_HARM_FOUND}")
+    assert "Entry 1 had no conflict, so deleting it is a risk" in found.yours.ending
 
 
 @pytest.mark.usefixtures("shipped")

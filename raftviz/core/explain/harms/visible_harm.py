@@ -20,7 +20,7 @@ from raftviz.raft.state_machine import passenger_of
 
 _PRONOUNS = {
     **dict.fromkeys(("Ann", "Eve", "Fay"), "her"),
-    **dict.fromkeys(("Bob", "Cy", "Dan", "Gus", "Ian", "Joe"), "his"),
+    **dict.fromkeys(("Bob", "Cy", "Dan", "Gus", "Hal", "Ian", "Joe"), "his"),
 }
 
 _BEHIND_A_LOSS = (

@@ -13,6 +13,7 @@ from raftviz.core.explain.findings.election import granting_voters
 from raftviz.core.explain.findings.guarantees import may_cite
 from raftviz.core.explain.findings.receipts import Receipt, receipt_for, receipt_in
 from raftviz.core.explain.harms.visible_harm import ticket_words
+from raftviz.core.explain.moves.story_links import missing_at_winner, story_links
 from raftviz.core.explain.moves.titles import loses_message, move_title
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.action_text import event_words
@@ -59,7 +60,7 @@ def move_text(
     """Return what happens between two moments of a story: an action or a time span, and its changes.
 
     Only a move that ``is_decisive`` says what followers commit. An ``opening`` replaces the words for the action.
-    If the reader has decided for the server ``you``, the text also says what is bad luck.
+    If the reader has decided for the server ``you``, the text also has the ``story_links``, and marks bad luck.
     """
     voice, clauses = Voice(after.naming, you), dict[object, Clause]()
     for clause in _StoryTeller(before, after, voice, is_decisive=is_decisive).clauses(opening):
@@ -110,7 +111,9 @@ class _StoryTeller:
                 yield from self._change(change) if change.record.has(DECIDED) else ()
         yield from [finished(opening)] if opening else self._action()
         cause = Kind.DELETION if self._decision == DELETE else Kind.COPY
+        links = [*story_links(self._before, self._after, self._voice)] if self._voice.you else []
         for number, record in self._records:
+            yield from (link for event, link in links if event == number)
             own = (change for change in self._changes if change.number == number)
             for change in sorted(own, key=lambda change: change.kind not in (cause, Kind.INSTALL)):
                 yield from self._change(change)
@@ -274,6 +277,8 @@ class _StoryTeller:
         yield self._told(
             win, company=say("with {them}", them=names(*voters)) if voters else "alone"
         )
+        if self._voice.you:
+            yield from missing_at_winner(win, self._before)
         for vote in () if self._is_summary else self._of_kind(Kind.VOTE):
             if (vote.term, vote.source) == (win.term, winner) and (
                 late := {*vote.servers} - voters
