@@ -11,7 +11,7 @@ const mistakeLine = (line, { isUnsafe }) => element(isUnsafe ? "p.judged.broken"
 function playWrongDecision(stage, story, { question, explanation, lead, goOn }) {
   const { playback, endings, hasPremise, words } = story;
   const [opening, ...moves] = playback.map(({ caption }) => caption);
-  const column = (told, ...after) => {
+  const column = (told, showsEndings = false) => {
     const isOver = told === moves.length;
     return element(
       "div.own-story",
@@ -19,14 +19,14 @@ function playWrongDecision(stage, story, { question, explanation, lead, goOn }) 
       element("p.given", words.given),
       hasPremise && element("p", opening),
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
-      isOver && element("p.outcome", endings[0].caption),
+      isOver && !showsEndings && element("p.outcome", endings[0].caption),
       isOver && words.verdict && mistakeLine(words.verdict, story),
-      ...after,
+      showsEndings && words.verdict && element("div.explanation", ...explanation),
     );
   };
   const compare = () => {
     stage.showEndings(story);
-    lead(column(moves.length, words.verdict && element("div.explanation", ...explanation)), words.goOn, goOn);
+    lead(column(moves.length, true), words.goOn, goOn);
   };
   const sequel = words.verdict ? undefined : compare;
   const onPicture = (index) => {

@@ -106,7 +106,7 @@ def story_of(card: MistakeCard) -> list[str]:
     """Return the sentences of a wrong decision that has played, its outcome and its verdict."""
     view = card.findChild(ConsequenceView)
     verdict = view.findChild(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)
-    return [*view.story.sentences, view.story.outcome.text(), verdict.text()]
+    return [*filter(None, (*view.story.sentences, view.story.outcome.text(), verdict.text()))]
 
 
 def explanation_of(card: DecidedCard) -> str:
@@ -216,8 +216,8 @@ def test_a_wrong_idea_fails_before_its_explanation_on_the_page_too(qapp, tablet,
     tablet.sign_in(NAME, STUDENT_ID)
     tablet.tap(".item")
     tablet.answer(1)
-    tablet.wait_until(lambda: tablet.texts(".outcome") == ["The client waits."])
-    assert not tablet.texts(".explanation")
+    tablet.wait_until(lambda: tablet.texts("[name=cards-or-diagram]"))
+    assert not tablet.texts(".explanation, .outcome")
     tablet.skip_own_story()
     assert "A majority" in tablet.text(".explanation")
 

@@ -57,8 +57,8 @@ class GrowingStory(QWidget):
         self._moves = column_layout(None, margins=0, spacing=6)
         column_layout(self, self._opening, self._moves, self.outcome, margins=0, spacing=8)
 
-    def tell(self, story: SideStory, moves: int) -> None:
-        """Show the story up to the move with this number."""
+    def tell(self, story: SideStory, moves: int, *, shows_endings: bool) -> None:
+        """Show the story up to this move. While the stage ``shows_endings``, it has the outcome."""
         self._opening.setText(story.opening)
         for move, sentence in enumerate(story.run.texts[:moves], 1):
             if not sentence or move in self.rows:
@@ -69,7 +69,9 @@ class GrowingStory(QWidget):
             self.rows[move] = row = _SentenceRow(mark, sentence, move, self.move_pointed.emit)
             self._moves.addWidget(row)
             row.show()
-        if moves == story.moves:
+        if shows_endings:
+            self.outcome.clear()
+        elif moves == story.moves:
             self.outcome.setText(story.endings[0].text if story.endings else story.outcome)
         for label in (self._opening, self.outcome):
             label.setVisible(bool(label.text()))
@@ -147,7 +149,7 @@ class ConsequenceView(QWidget):
         set_style_property(self.main, "primary", not is_playing)
         self.story.setVisible(bool(found) and self._tells_moves and review.is_on_stage)
         if found:
-            self.story.tell(found, review.told_moves)
+            self.story.tell(found, review.told_moves, shows_endings=review.endings is not None)
         for widget in self._verdicts:
             widget.setVisible(found is not None and review.told_moves == found.moves)
         for widget in self._conclusion:

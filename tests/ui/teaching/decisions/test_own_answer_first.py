@@ -150,6 +150,16 @@ def test_each_sentence_waits_for_its_picture_and_stays(person):
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("lessons")
+def test_the_outcome_leaves_the_column_when_the_endings_say_it(person):
+    review = decide(person, YES)
+    review.go_on()
+    assert view(person).story.outcome.text() == review.story.endings[0].text
+    review.go_on()
+    assert view(person).story.outcome.isHidden()
+
+
+@pytest.mark.long
 def test_a_careful_answer_is_not_red(person, lessons):
     lessons.steps.answer(NO)
     while lessons.steps.read_on():

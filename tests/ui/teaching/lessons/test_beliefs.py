@@ -181,7 +181,8 @@ class TestWrongIdeas:
         choose(person, tmp_path / "a.md", CURE, "All servers")
         cards(person)[0].view.main.click()
         story = cards(person)[0].view.story
-        assert (len(story.sentences), story.outcome.text()) == (2, "The client waits.")
+        ending = person.window.lessons.side_trips.review.endings.yours
+        assert (len(story.sentences), ending.text) == (2, "The client waits.")
 
     def test_a_second_try_follows_the_story(self, person, tmp_path) -> None:
         body = CURE.replace("- [x]", "try_again: yes\n- [x]")
