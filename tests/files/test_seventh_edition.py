@@ -45,7 +45,13 @@ REWRITTEN = {
         "why-raft-is-safe",
         "changing-members",
     ),
-    "Fay": ("split-votes", "replicating-a-command", "why-raft-is-safe", "changing-members"),
+    "Fay": (
+        "split-votes",
+        "reads-with-leases",
+        "replicating-a-command",
+        "why-raft-is-safe",
+        "changing-members",
+    ),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
