@@ -2,7 +2,9 @@
 
 import pytest
 
+from raftviz.core.explain.wordings.clauses import Clause, Voice
 from raftviz.core.sim.decisions.decision import NO, YES
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
 from tests.tools.consequences.campaign import session_after
@@ -35,6 +37,11 @@ def test_a_follower_keeps_another_entry_with_equal_index_and_term():
 
 def test_a_follower_does_not_compare_an_entry_with_its_snapshot():
     assert "confirm Bob's booking without comparing it" in story(SNAPSHOT, YES)[0]
+
+
+def test_you_and_another_server_are_a_plural():
+    clause = Clause((1, 2), "{me} {keeps|keep} {its} snapshot{s}")
+    assert str(Voice(STANDARD_NAMING, 1).tell(clause)) == "You and S2 keep your snapshots."
 
 
 def test_a_winner_lacks_a_confirmed_booking():

@@ -78,6 +78,8 @@ class Voice:
             if field == "me":
                 return self.names(*clause.who)
             forms = _FORMS.get(field, field).split("|")
+            if forms[1:] and clause.who[1:] and field not in ("it", "its"):
+                return forms[1]  # “You and S2” is a plural, but its pronouns are those of “you”.
             return forms[form] if forms[1:] else clause.values[field]
 
         return filled(clause.template, value_of, clause.template)
