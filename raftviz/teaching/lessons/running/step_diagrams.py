@@ -7,10 +7,10 @@ from raftviz.core.session.staged_diagram import StagedDiagram
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model.blocks import Block, DiagramRequest, Task
+from raftviz.teaching.lessons.model.blocks import Block, DiagramRequest, PlayedAction, Task
 from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.teaching.lessons.running.passage_texts import continues_result
+from raftviz.teaching.lessons.running.passage_texts import continues_result, narration_of, work_of
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 
 
@@ -33,9 +33,13 @@ def request_at(progress: StepProgress, seen: int) -> DiagramRequest | None:
 def seen_with_result(progress: StepProgress, passage: int) -> int:
     """Return the number of blocks that choose the picture for the result of a passage."""
     step = progress.step
-    return (
-        len(step.blocks) if continues_result(progress, passage + 1) else step.passages[passage][-1]
-    )
+    if continues_result(progress, passage + 1):
+        return len(step.blocks)
+    work = work_of(progress, passage + 1)
+    plays_next = bool(work) and isinstance(step.blocks[work[0]], PlayedAction)
+    if plays_next and not narration_of(progress, passage + 1):
+        return work[0]  # The student has read the result while this action was waiting.
+    return step.passages[passage][-1]
 
 
 def step_diagram(session: Session, progress: StepProgress, seen: int) -> StagedDiagram | None:

@@ -111,6 +111,13 @@ def test_the_passages_that_show_the_diagram(blocks, shown):
     assert [diagram_of(part.start.moment) is not None for part in parts] == shown
 
 
+def test_a_reopened_answer_keeps_the_diagram_that_it_had_before_a_play():
+    run = LessonRun(lesson_of(HEAD + POINT + WATCH + PLAY))
+    run.solve(run.current.step)
+    run.open_passage(next(text for text in run.folding.texts if text.is_result))
+    assert diagram_of(run.session.moment) is not None
+
+
 def test_a_reopened_passage_has_its_own_picture():
     run = LessonRun(lesson_of(HEAD + PLAY + WATCH))
     run.solve(run.current.step)
