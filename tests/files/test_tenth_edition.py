@@ -167,7 +167,13 @@ class TestProgress:
     def test_a_half_done_step_keeps_its_moves(self, work, student, lesson):
         resumed = stored_meaning.resumed_with_own_bug(progress(work, student), installed(lesson))
         is_rewritten = (student, lesson) in REWRITTEN
-        assert resumed == (None if is_rewritten else stored("places")[student][lesson])
+        expected = stored("places")[student][lesson]
+        if (student, lesson) == ("Fay", "why-raft-is-safe"):
+            # A question before her step was replaced, and the lesson answers the new one for her.
+            answers = expected["answers"] | {"the-vote-from-the-majority": [0, True]}
+            del answers["terms-of-a-newer-entry-without-the-booking"]
+            expected = expected | {"answers": answers}
+        assert resumed == (None if is_rewritten else expected)
 
 
 class TestClassPlans:

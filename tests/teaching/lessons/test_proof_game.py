@@ -72,7 +72,8 @@ def test_further_elections_do_not_spoil_the_questions_of_the_proof():
         make_move(run, Elect(candidate, (1, 2, 3)))
     while run.next_without_detour() and run.current.step.title != "A theft that works":
         run.solve(run.current.step)
-        assert {answer.departure for answer in run.current.answers.values()} == {None}
+        departures = [answer.departure for answer in run.current.answers.values()]
+        assert departures == [None] * len(run.current.step.predictions)
         run.reveals.leave()
     assert run.current.step.title == "A theft that works"
 
@@ -109,8 +110,8 @@ def test_the_same_majorities_elect_a_leader_without_the_old_booking(voters):
 
 
 @pytest.mark.parametrize("moves", [["copy S2 -> S5"], ["elect S1 with S4 S5", "copy S1 -> S5"]])
-def test_each_offered_way_to_a_newer_entry_fits_the_following_question(moves):
+def test_each_offered_way_to_a_newer_entry_brings_the_booking_along(moves):
     run = game(NEWER_ENTRY)
     play(run, *moves)
-    assert run.current.question is not None
-    assert run.current.question_departure is None
+    assert run.current.is_done
+    assert run.session.moment.state.hosts[5].server.log.term_at(2) == 2
