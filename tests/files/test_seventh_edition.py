@@ -39,6 +39,7 @@ FILES = Path(__file__).parent / "homework-7"
 
 REWRITTEN = {
     "Eve": (
+        "reads-with-read-index",
         "election-timeouts",
         "pre-vote-and-check-quorum",
         "what-is-committed",
@@ -46,6 +47,7 @@ REWRITTEN = {
         "changing-members",
     ),
     "Fay": (
+        "reads-with-read-index",
         "split-votes",
         "reads-with-leases",
         "replicating-a-command",
@@ -129,6 +131,7 @@ def in_current_lesson_on_pre_vote(place: dict) -> dict:
     """Return Fay's place with the answers that the lesson gives for her in earlier steps that have changed."""
     moved = "s1-will-step-down-what-happens-to-its-term-during-the-next-election-of-the-others"
     answers = place["answers"] | {
+        "ignore-or-adopt-the-term": [1, True],
         "which-timeouts-protect-the-leader": [1, True],
         "s5-asks-would-you-vote-for-me-click-every-server-that-should-say-yes": [4, True],
         "which-rule-ends-the-wait": [1, True],
