@@ -44,6 +44,7 @@ REWRITTEN = {
         "pre-vote-and-check-quorum",
         "what-is-committed",
         "why-raft-is-safe",
+        "snapshots",
         "changing-members",
     ),
     "Fay": (
@@ -52,6 +53,7 @@ REWRITTEN = {
         "reads-with-leases",
         "replicating-a-command",
         "why-raft-is-safe",
+        "snapshots",
         "changing-members",
     ),
 }

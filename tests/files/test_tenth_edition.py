@@ -40,6 +40,7 @@ REWRITTEN = {
     ("Fay", "reads-with-read-index"),
     ("Fay", "split-votes"),
     ("Eve", "reads-with-leases"),
+    ("Fay", "snapshots"),
 }
 """The students and lessons whose half-done steps have another run today, and so begin again."""
 

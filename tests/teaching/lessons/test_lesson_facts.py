@@ -227,7 +227,7 @@ def test_a_link_follows_its_step_into_the_lesson_that_has_it(step: str, title: s
 
 @pytest.mark.slow
 def test_the_entry_that_conflicts_with_a_snapshot_is_deleted_on_the_whiteboard() -> None:
-    run = step_of("snapshots", "the-leader-no-longer-has-the-entries")
+    run = step_of("snapshots", "a-snapshot-meets-a-conflict")
     before = run.session.moment.state.hosts[1].server
     run.solve(run.current.step)
     deleted = deleted_entries(before, run.session.moment.state.hosts[1].server)

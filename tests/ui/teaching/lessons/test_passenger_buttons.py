@@ -45,7 +45,7 @@ def click(window, name):
             "Ask again > S3, S3 Heartbeat",
         ),
         (
-            "snapshots#a-snapshot-for-s1",
+            "snapshots#a-gate-from-a-snapshot",
             "S2 Copy to all, S2 … > snapshot, S1 Restart, S1 Snapshot from S2",
         ),
         (
