@@ -50,7 +50,7 @@ def following_answer(
         suppose = "Suppose" if asked.is_open else "We go back, and suppose"
         opening = story.opening if found.yours.past else f"{suppose} that the answer is “{answer}”."
     story.run.spoilers.is_slide = True
-    outcome = f"“{answer}” is wrong. {asked.solution}"
+    outcome = idea.ending if idea else f"“{answer}” is wrong. {asked.solution}"
     return attrs.evolve(story, opening=opening, outcome=outcome)
 
 

@@ -77,8 +77,7 @@ def test_the_wrong_idea_of_a_class_fails_on_the_stage(person: Person, tmp_path: 
     vote(person, 1, 9)
     assert show.wrong_answer.begin_vote(show.shown, at_end=True)
     finish_search(show)
-    player = show.wrong_answer.player
-    assert player.endings.yours.text == "The client waits." != player.sentence
+    assert show.wrong_answer.player.sentence == "The client waits."
 
 
 @pytest.mark.long
