@@ -49,6 +49,11 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
     )
 
 
+def texts_with_own_clients() -> list[str]:
+    """Return the archived lessons whose stored copies give each passenger a client of its own."""
+    return [*_files("lessons", "tenth").values()]
+
+
 @cache
 def archived_text(edition: str, name: str) -> str:
     """Return the text of a lesson in an archived edition, or an empty text."""

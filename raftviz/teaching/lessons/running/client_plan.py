@@ -4,6 +4,7 @@ from functools import cache
 from itertools import chain
 from pathlib import Path
 
+from raftviz.compat.archived_lessons import texts_with_own_clients
 from raftviz.core.sim.actions.types import Request, SetRequests
 from raftviz.core.sim.clients.client_names import ClientPlan, sole_passengers
 from raftviz.files.scenario_files import LESSON_SUFFIX
@@ -31,8 +32,13 @@ def client_plan(lesson: Lesson) -> ClientPlan:
     # Which client is idle depends on the student, so each of the first clients can get these bookings.
     possible = [(-1 - at, passenger) for at in range(len(free)) for passenger in free]
     is_own = lesson.name == UNSTORED or lesson.folder == str(lesson_path())
-    is_shipped = is_own or (not free and edition_of(lesson.data) in _editions_in(lesson_path()))
+    is_shipped = is_own or (not free and _is_or_was_shipped(edition_of(lesson.data)))
     return ClientPlan(sole_passengers(fixed + possible), reuses_clients=not is_shipped)
+
+
+def _is_or_was_shipped(edition: str) -> bool:
+    """Return whether a lesson is a copy. It must keep its clients if the installed lesson changes."""
+    return edition in _editions_in(lesson_path()) or edition in _former_editions()
 
 
 @cache
@@ -40,3 +46,8 @@ def _editions_in(folder: Path) -> frozenset[str]:
     """Return the editions of the lessons in a folder, by which their copies in homework are recognized."""
     files = folder.glob(f"*{LESSON_SUFFIX}")
     return frozenset(edition_of(path.read_bytes()) for path in files)
+
+
+@cache
+def _former_editions() -> frozenset[str]:
+    return frozenset(edition_of(text.encode()) for text in texts_with_own_clients())
