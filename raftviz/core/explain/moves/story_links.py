@@ -31,7 +31,7 @@ _SEEMS_EQUAL = (
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
     "{me} {confirms|confirm} {sent} without comparing it, "
-    "because index {index} is in {its} snapshot{s}"
+    "because index {index} is in {its} snapshot{s}, and so counts as committed"
 )
 
 

@@ -205,7 +205,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
         ),
     ]
     if index <= server.log.snapshot_index:
-        rows.append(SelectionRow("in the snapshot", "yes"))
+        rows.append(SelectionRow("replaced by a snapshot", "yes"))
     place = say(
         "entry {index} of {server}[ · <term> {term}]",
         index=index,

@@ -44,6 +44,8 @@ def _facts(number: int, run: Moment, keys: list[str]) -> Iterator[tuple[object, 
         yield ("value", key), elided(f"{key}: {value}", _LONGEST_VALUE)
     writes = max(0, len(host.disk.writes) - len(before.disk.writes))
     yield "disk", {0: "does not save", 1: "begins to save"}.get(writes, f"saves in {writes} parts")
+    if writes and outgoing(record):
+        yield "order", "sends first" if record.flights else "saves first"
     sent = [(target, message) for target, message in outgoing(record) if target > 0]
     if receivers := sorted({target for target, _ in sent}):
         yield "receivers", f"sends to {', '.join(map(run.naming.name, receivers))}"

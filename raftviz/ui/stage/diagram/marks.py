@@ -11,6 +11,7 @@ from raftviz.core.explain.findings.member_changes import change_between, members
 from raftviz.core.explain.findings.receipts import receipt_in, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.wordings.change_words import (
     IGNORED_LABEL,
+    INTERRUPTED_LABEL,
     LABELS,
     LABELS_OF_DECISIONS,
     LABELS_WITH_TERMS,
@@ -31,7 +32,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import HOLD_COMMIT, WIN_ELECTION
 from raftviz.raft.sentences import say
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Follower, Leader
 from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
 from raftviz.ui.stage.diagram.contrast import contrast
@@ -189,6 +190,8 @@ class MarkMaker:
             return change.kind in (Kind.APPEND, Kind.COMMIT, Kind.WIN, *INTERRUPTIONS)
         if change.kind is Kind.DECISION:
             return bool(change.because and change.because.reason in LABELS_OF_DECISIONS)
+        if answers_read(change):
+            return True
         if change.kind in SAVES:
             return self._scope.shows_disks and change.kind in LABELS
         return change.kind in (_WITH_ENTRY if self._scope.entry else _ALWAYS)
@@ -203,6 +206,9 @@ class MarkMaker:
             and not (change.record.has(WIN_ELECTION) or self._end.history.is_recording)
         ):
             template = MISSING_LABELS[Kind.STEP_DOWN]
+        elif change.kind is Kind.CRASH and self._scope.shows_disks and self._shown >= SAVES:
+            is_writing = isinstance(before, Host) and before.disk.writes
+            template = INTERRUPTED_LABEL if is_writing else template
         elif change.kind is Kind.ELECTION and not self._end.secrecy.shows_terms:
             template = LABELS[Kind.PRE_ELECTION]
         elif self._scope.entry and change.kind in LABELS_WITH_TERMS:
@@ -273,6 +279,15 @@ def _is_too_old_for_reads(record: Record) -> bool:
         and message.round < old.tasks.reads[0].round
         and (new.tasks.reads, new.match_index) == (old.tasks.reads, old.match_index)
     )
+
+
+def answers_read(change: Change) -> bool:
+    """Return whether a follower learns of the commit for which a read has waited."""
+    before = change.record.before
+    role = before.server.role if isinstance(before, Host) else None
+    has_reads = isinstance(role, Follower) and bool(role.reads)
+    responds = any(flight.target < 0 for flight in change.record.flights)
+    return change.kind is Kind.KNOWN_COMMIT and has_reads and responds
 
 
 def is_refused_action(record: Record) -> bool:

@@ -29,6 +29,7 @@ from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.exchanges import NOT_SENT, Exchange, ExchangeFinder, ended_flight
 from raftviz.ui.stage.diagram.marks import (
     MarkMaker,
+    answers_read,
     is_timeout,
     with_joined_elections,
     with_joined_tickets,
@@ -267,7 +268,7 @@ class DiagramDraft:
         if isinstance(request.flight.message, ClientRequest):
             # The tile of a new entry already shows its request.
             return None if Kind.APPEND in kinds or Kind.REDIRECT in kinds else _Priority.CAUSE
-        if number in scope.causes:
+        if number in scope.causes or any(map(answers_read, changes)):
             return _Priority.CAUSE
         priorities = [_PRIORITIES[kind] for kind in kinds if kind in _PRIORITIES]
         if request.origin < scope.first and scope.stops:

@@ -111,6 +111,7 @@ def _facts(record):
     statuses, receives = (before.status_word, after.status_word), isinstance(event, Delivered)
     return {
         "CRASH": ("crashes", statuses[0] != statuses[1] == "crashed"),
+        "interrupted": ("crashes mid-write", statuses[1] == "crashed" and before.disk.writes),
         "PAUSE": ("pauses", statuses == ("up", "paused")),
         "RESTART": ("restarts", statuses == ("crashed", "up")),
         "RESUME": ("resumes", statuses == ("paused", "up")),
@@ -173,6 +174,7 @@ def _is_true_value(words, record):
         f"compacted up to #{log.snapshot_index}",
         f"applied up to #{server.last_applied}",
         ("does not save", "begins to save", f"saves in {started} parts")[min(started, 2)],
+        *(["saves first" if writes[-1].messages else "sends first"] if started else []),
         "sends to " + ", ".join(sorted({f"S{target}" for target, _ in sent if target > 0})),
     )
 

@@ -30,3 +30,12 @@ def test_heartbeats_are_drawn_if_a_read_waits_for_them(read, followers):
     play(session, f"{read}; copy S1 -> S2 S3")
     (diagram,) = select([DiagramDraft(scope_of(session, first=first))])
     assert {arrow.flight.source for arrow in diagram.arrows} & {2, 3} == followers
+
+
+def test_a_follower_is_seen_to_learn_of_the_commit_for_which_its_read_waits():
+    session = board(f"elect S1 with S2 S3; {WRITE}; copy S1 -> S2 S3", "5 reads=index")
+    first = session.count
+    play(session, "request get x to S2 from C1; copy S1 -> S3 S4; copy S1 -> S2")
+    (diagram,) = select([DiagramDraft(scope_of(session, first=first))])
+    (mark,) = (mark for mark in diagram.marks if mark.lane == 2)
+    assert mark.number in {arrow.end for arrow in diagram.arrows}
