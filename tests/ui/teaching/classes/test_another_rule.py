@@ -71,7 +71,7 @@ def test_each_change_is_offered_and_shows_what_its_verdict_says() -> None:
         seen.append(change)
         assert title.startswith(what_if_question(change))
         if verdict.story is None:
-            assert sentence == [verdict.reason]
+            assert [*map(str, sentence)] == [verdict.reason]
             assert leader_of(run.moment.state.hosts), change
         elif verdict.safety is Safety.UNSAFE:
             run.finish(-1)
