@@ -45,7 +45,8 @@ def _facts(number: int, run: Moment, keys: list[str]) -> Iterator[tuple[object, 
     writes = max(0, len(host.disk.writes) - len(before.disk.writes))
     yield "disk", {0: "does not save", 1: "begins to save"}.get(writes, f"saves in {writes} parts")
     if writes and outgoing(record):
-        yield "order", "sends first" if record.flights else "saves first"
+        is_early = any(flight.target > 0 for flight in record.flights)
+        yield "order", "sends first" if is_early else "saves first"
     sent = [(target, message) for target, message in outgoing(record) if target > 0]
     if receivers := sorted({target for target, _ in sent}):
         yield "receivers", f"sends to {', '.join(map(run.naming.name, receivers))}"
