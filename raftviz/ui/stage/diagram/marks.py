@@ -47,7 +47,7 @@ _ALWAYS = {
 }  # fmt: skip
 """The other kinds have a mark only in the events that matter most."""
 
-_WITH_ENTRY = {*_ALWAYS, Kind.COPY, Kind.VOTE, Kind.REJECTION} - {Kind.STEP_DOWN}
+_WITH_ENTRY = {*_ALWAYS, Kind.COPY, Kind.VOTE, Kind.REJECTION}
 """The kinds that have marks in a diagram that follows an entry."""
 
 _TILES = Kind.DELETION, Kind.APPEND, Kind.COPY
@@ -190,11 +190,18 @@ class MarkMaker:
             return change.kind in (Kind.APPEND, Kind.COMMIT, Kind.WIN, *INTERRUPTIONS)
         if change.kind is Kind.DECISION:
             return bool(change.because and change.because.reason in LABELS_OF_DECISIONS)
+        if change.kind is Kind.LOST_ENTRIES and self._interrupts_write(change):
+            return False  # The label of the crash says enough.
         if answers_read(change):
             return True
         if change.kind in SAVES:
             return self._scope.shows_disks and change.kind in LABELS
         return change.kind in (_WITH_ENTRY if self._scope.entry else _ALWAYS)
+
+    def _interrupts_write(self, crash: Change) -> bool:
+        before = crash.record.before
+        is_writing = isinstance(before, Host) and bool(before.disk.writes)
+        return is_writing and self._scope.shows_disks and self._shown >= SAVES
 
     def _label(self, change: Change) -> str:
         template, term = LABELS.get(change.kind, ""), change.term
@@ -206,9 +213,8 @@ class MarkMaker:
             and not (change.record.has(WIN_ELECTION) or self._end.history.is_recording)
         ):
             template = MISSING_LABELS[Kind.STEP_DOWN]
-        elif change.kind is Kind.CRASH and self._scope.shows_disks and self._shown >= SAVES:
-            is_writing = isinstance(before, Host) and before.disk.writes
-            template = INTERRUPTED_LABEL if is_writing else template
+        elif change.kind is Kind.CRASH and self._interrupts_write(change):
+            template = INTERRUPTED_LABEL
         elif change.kind is Kind.ELECTION and not self._end.secrecy.shows_terms:
             template = LABELS[Kind.PRE_ELECTION]
         elif self._scope.entry and change.kind in LABELS_WITH_TERMS:
