@@ -116,6 +116,15 @@ def explanation_of(card: DecidedCard) -> str:
     return " ".join((card.findChild(VerdictCard).reason.text(), *texts)).strip()
 
 
+def sentence_of(person: Person) -> str:
+    """Return the sentence about the picture. Before a story's first move, it heads the list of the moves."""
+    for view in widgets(person, ConsequenceView):
+        opening = view.story.findChild(QLabel)
+        if opening.isVisibleTo(view) and not view.story.sentences:
+            return opening.text()
+    return person.window.panels["lessons"].view.sentence.text
+
+
 def window_screen(person: Person) -> Screen:
     cards = widgets(person, PredictCard, VerdictCard)
     judged = (card for card in cards if isinstance(card, VerdictCard) or card.is_finished)
@@ -129,7 +138,7 @@ def window_screen(person: Person) -> Screen:
         step.question.question if forms else "",
         [button.text() for button in choices],
         [*leading_buttons(person)],
-        person.window.panels["lessons"].view.sentence.text,
+        sentence_of(person),
         [*filter(None, map(explanation_of, widgets(person, DecidedCard)))],
         len(widgets(person, FoldedLine)),
     )
@@ -166,7 +175,8 @@ def window_moves(qtbot, person: Person, turns: Iterator[str]) -> Iterator[Move]:
         else:
             marks = mark_answer(person, is_right=turn != "wrong") if turn else []
             text = next(iter(leading_buttons(person)))
-        yield Move(screen, marks, text)
+        if not run_of(person).current.slider_task:  # The page shows prepared pictures instead.
+            yield Move(screen, marks, text)
         if text == "Watch what this causes":
             leading_buttons(person)[text].click()
         else:
