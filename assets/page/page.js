@@ -332,7 +332,8 @@
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
       for (const { lane, head, pen } of lanes) board.put(...head), board.stroke(lane, pen);
-      for (const spot of [diagram.losses[this.told], this.point?.fields]) if (spot) board.put(...spot);
+      const losses = (!this.point && diagram.waveLosses[this.worded]) || [this.told];
+      for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.point?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;
       for (const [id, client, outline] of clients) board.put(...client), actors.includes(id) && board.put(...outline);
       servers.forEach(([id, disc, outline, timer, crown], i) => {

@@ -46,7 +46,8 @@ def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
 def loss_sign(plan: RingLayout, lost: LostMessage) -> LossSign:
     """Return the cross at the place where a message was lost."""
     way = way_of(plan, lost.message)
-    place = 1.0 if way.look.is_cut else min(max(way.place(lost.time_us), 0.15), 0.8)
+    # Rounding lets many losses on a shared page use one symbol.
+    place = 1.0 if way.look.is_cut else min(max(round(way.place(lost.time_us), 1), 0.15), 0.8)
     return LossSign(lane_sign(plan, way.look), place, lost.about)
 
 

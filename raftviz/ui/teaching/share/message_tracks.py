@@ -40,6 +40,8 @@ class MessageTracks:
         """The trajectory and the layout of each of the messages."""
         self._flying: dict[int, list[float]] = {}
         self._losses: dict[str, Hashable] = {}
+        self._wave_losses: dict[int, list[int]] = {}
+        """For each count at which a wave is told, the counts after its losses."""
         self._rows: dict[int, list[int]] = defaultdict(list)
         """The places of each flight among the messages, if it can be faint. Each new course adds a place."""
         self._faint: dict[int, list[int]] = {}
@@ -56,6 +58,7 @@ class MessageTracks:
             "courses": self._courses.rows,
             "messages": self._messages,
             "losses": self._losses,
+            "waveLosses": self._wave_losses,
             "faint": self._faint,
             "faintLooks": self._faint_looks,
             "mostLanes": message_layout.MOST_LANES,
@@ -86,16 +89,16 @@ class MessageTracks:
             self._note_state(plan, state)
             if plan.has_labels and (lost := lost_message(state, subject.number, has_words=True)):
                 loss = message_layout.loss_sign(plan, lost)
-                # Rounding lets many losses share a symbol.
-                loss = loss._replace(place=round(loss.place, 1))
                 self._losses[str(count)] = self._symbols.spot(shapes.loss(loss))
                 self._kinds.add("lost")
 
     def note_wave(self, subject: SentenceSubject, state: StageState) -> None:
-        """Add which messages are faint while the sentence tells a wave. The state has been noted."""
+        """Add which messages are lost or faint while the sentence tells a wave. The state has been noted."""
+        count = state.moment.count - self._start.count
+        if subject.losses:
+            self._wave_losses[count] = [number + 1 - self._start.count for number in subject.losses]
         if not subject.wave or state.moment.secrecy.hides_marks:
             return
-        count = state.moment.count - self._start.count
         self._faint[count] = []
         faint = faint_messages(state, subject) if self._rows else ()
         for row in sorted(row for flight_id in faint for row in self._rows.get(flight_id, ())):
