@@ -228,6 +228,9 @@ def test_a_wrong_idea_fails_before_its_explanation_on_the_page_too(qapp, tablet,
     tablet.answer(1)
     tablet.wait_until(lambda: tablet.texts("[name=cards-or-diagram]"))
     assert not tablet.texts(".explanation, .outcome")
+    if not tablet.texts(".endings"):
+        tablet.tap("[name=cards-or-diagram]")
+    assert tablet.texts(".endings p")[0] == "The client waits."
     tablet.skip_own_story()
     assert "A majority" in tablet.text(".explanation")
 
