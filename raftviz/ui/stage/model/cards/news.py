@@ -31,7 +31,10 @@ def news_of(
     """Return the lines of each server that has voted, or has checked or deleted entries."""
     news: dict[int, Lines] = {}
     if focus.check and "terms" in state.details:
-        news[focus.check.follower] = (_check_words(focus.check),)
+        whole, short = _check_wordings(focus.check)
+        # An author's text can rely on the terms in this note.
+        has_author = state.moment.staging.is_lesson or state.moment.staging.is_slide
+        news[focus.check.follower] = (whole if has_author else NotePart(whole, short),)
     for deletion in focus.deletions:
         lines = (f"{deletion.verb} {entries_words(deletion.entries)}",)
         if state.tells(("note", lines)):
@@ -82,15 +85,19 @@ def shows_check(state: StageState, check: ConsistencyCheck, focus: LogsFocus) ->
     """Return whether the cards tell a consistency check. An author who shows the indexes shows it, too."""
     if (check.leader, check.index, check.term) in focus.of_verdict:
         return True
-    return state.moment.secrecy.features("indexes") or state.tells(("note", (_check_words(check),)))
+    return state.moment.secrecy.features("indexes") or state.tells(
+        ("note", _check_wordings(check)[:1])
+    )
 
 
-def _check_words(check: ConsistencyCheck) -> str:
+def _check_wordings(check: ConsistencyCheck) -> tuple[str, str]:
+    """Return the result of a consistency check, and its wording for a narrow card."""
+    index = check.index
     if check.found is None:
-        return f"✗ has no entry {check.index}"
+        return f"✗ has no entry {index}", f"✗ has no #{index}"
     if check.matches:
-        return f"✓ has entry {check.index} of term {check.term}"
-    return f"✗ entry {check.index} has term {check.found}, not {check.term}"
+        return f"✓ has entry {index} of term {check.term}", f"✓ #{index} matches"
+    return f"✗ entry {index} has term {check.found}, not {check.term}", f"✗ #{index} differs"
 
 
 def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
