@@ -6,6 +6,7 @@ A lane is a flat arc. It bends further if it would touch another server, or the 
 from functools import lru_cache
 from itertools import dropwhile, groupby, pairwise, product, starmap
 from math import dist, hypot, inf, pi, sin, sqrt
+from operator import itemgetter
 from statistics import fmean
 from typing import NamedTuple
 
@@ -13,7 +14,9 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.model.tallies import MOST_NAMED
+from raftviz.ui.stage.ring.gates import gates_of, length_of, way_to
 from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, token_font, without_clients
 from raftviz.ui.stage.ring.tally_places import neighbors, tally_room
 
@@ -29,6 +32,9 @@ _DETOURS = sorted(
     if step or apex == 0.5
 )
 """The routes of a client's link, each after its cost. Their bends are fractions of the link's length."""
+
+_GATE_COST = 2.0
+"""A direct route is better than one from a gate, unless it crosses words or a tally."""
 
 _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 """Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds lanes."""
@@ -46,12 +52,13 @@ _STEPS = 32
 class _Route(NamedTuple):
     """A link passes about ``bend`` pixels beside the straight line, and bends most at the position ``apex``.
 
-    It ends below a client at the fraction ``port`` of this client's width.
+    It ends below a client at the fraction ``port`` of this client's width, or else at a ``gate``.
     """
 
     bend: float = 0.0
     apex: float = 0.5
     port: float = 0.5
+    gate: Point | None = None
 
 
 class Lane(NamedTuple):
@@ -115,10 +122,10 @@ class Lane(NamedTuple):
 @lru_cache(maxsize=4096)
 def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool = False) -> Lane:
     """Return the lane from a sender to a receiver. A cut lane ends at its barrier, or at the tear."""
-    bend, apex, port = _route(plan, min(source, target), max(source, target))
+    route = _route(plan, min(source, target), max(source, target))
     if source > target:
-        bend, apex = -bend, 1 - apex
-    lane = _arc(plan, source, target, _Route(bend, apex, port), 1)
+        route = route._replace(bend=-route.bend, apex=1 - route.apex)
+    lane = _arc(plan, source, target, route, 1)
     if not is_cut:
         return lane
     area = plan.side_of(source)
@@ -126,6 +133,13 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
         return lane.until(0.5)
     parts = (step / 100 for step in range(1, 100))
     return lane.until(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
+
+
+def way_around(plan: RingLayout, source: Address, target: Address) -> tuple[Point, ...]:
+    """Return the line that joins a client to its lane, if this lane begins at a gate."""
+    client, server = sorted((source, target))
+    gate = _route(plan, client, server).gate if client < 0 and plan.sides else None
+    return way_to(gate, plan.clients[client], plan) if gate else ()
 
 
 def lane_in(area: SideArea, lane: Lane) -> Lane:
@@ -174,8 +188,12 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
 
 def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side: int = 0) -> Lane:
     """Return an arc from rim to rim. With a ``side`` of 1 or -1, return the lane on that side of the arc."""
-    bend, apex, port = route
-    line = LineSegment(*plan.anchor(source, port), *plan.anchor(target, port))
+    bend, apex, port, gate = route
+
+    def anchor(address: Address) -> Point:
+        return gate if gate and address < 0 else plan.anchor(address, port)
+
+    line = LineSegment(*anchor(source), *anchor(target))
     (ux, uy), (x, y) = line.direction, line.at(apex)
     spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
     cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
@@ -184,7 +202,7 @@ def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side
     aim = x - uy * aside, y + ux * aside
 
     def end(address: Address) -> tuple[float, float]:
-        x, y = plan.anchor(address, port)
+        x, y = anchor(address)
         ux, uy = LineSegment(x, y, *aim).direction
         reach = plan.reach if address > 0 else 0.0
         if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
@@ -205,25 +223,64 @@ def _route(plan: RingLayout, low: Address, high: Address) -> _Route:
 
 @lru_cache(maxsize=1024)
 def _detour(ring: RingLayout, client: Box, server: int) -> _Route:
-    """Return the route on which the link of a client crosses least."""
+    """Return the route on which the link of a client crosses least. In a partition, it avoids the other sides."""
     plan = attrs.evolve(ring, clients={-1: client})
-    length, obstacles = dist(plan.anchor(-1), plan.center(server)), _obstacles(ring, server)
+    length, shortest = dist(plan.anchor(-1), plan.center(server)), _shortest_lane(plan)
+    routes = [
+        (effort, _Route(part * length, apex, port))
+        for effort, part, apex, port in _DETOURS
+        if dist(plan.anchor(-1, port), plan.center(server)) >= min(length, shortest)
+    ]
+    best = None
+    if area := plan.side_of(server):
+        every = sorted(routes + _routes_from_gates(plan, server, area), key=itemgetter(0))
+        best = _cheapest(plan, server, every, area)
+    return best or _cheapest(plan, server, routes) or _Route()
+
+
+def _shortest_lane(plan: RingLayout) -> float:
+    """Return from which distance a client's lane to a server has room for a token."""
+    return plan.radius + 2.5 * token_font(plan)
+
+
+def _routes_from_gates(plan: RingLayout, server: int, area: SideArea) -> list[tuple[float, _Route]]:
+    """Return the routes from the outer edge of an area, each after its cost. A good lane is long enough to follow."""
+    routes = []
+    for gate in gates_of(area, plan.font):
+        length = dist(gate, plan.center(server))
+        if length >= _shortest_lane(plan):
+            effort = _GATE_COST + length_of(way_to(gate, plan.clients[-1], plan)) / plan.height
+            effort += 3 * max(0.0, 2 - length / _shortest_lane(plan))
+            routes += [
+                (effort + 4 * abs(part), _Route(part * length, gate=gate))
+                for part in (0.0, 0.14, -0.14, 0.28, -0.28)
+            ]
+    return routes
+
+
+def _cheapest(
+    plan: RingLayout,
+    server: int,
+    routes: list[tuple[float, _Route]],
+    area: SideArea | None = None,
+) -> _Route | None:
+    """Return the route from client -1 that costs least with what it crosses, and stays in the ``area``."""
+    obstacles = _obstacles(without_clients(plan), server)
     discs = [plan.center(other) for other in plan.servers if other != server]
-    top = client.y + client.h
-    room = Box(0, top, plan.width, plan.footer.y - top).grown(-plan.token, 0)
-    best, least = _Route(), inf
-    for effort, part, apex, port in _DETOURS:
+    top = plan.clients[-1].at(0, 1)[1]
+    room = Box(0, top, plan.width, plan.footer.y - top)
+    best, least = None, inf
+    for effort, route in routes:
         if effort >= least:
             break
-        distance = dist(plan.anchor(-1, port), plan.center(server))
-        if distance < min(length, plan.radius + 2.5 * token_font(plan)):
-            continue  # From this port, the lane would be too short for a token.
-        route, cost = _Route(part * length, apex, port), effort
+        cost, inside = effort, room if route.gate else room.grown(-plan.token, 0)
         for side in (1, -1):
             points = _arc(plan, -1, server, route, side).points(16)
             nearest = min(starmap(dist, product(points, discs)), default=inf)
             cost += max(0.0, plan.reach + 2 - nearest)
-            if cost >= least or not all(starmap(room.contains, points)):
+            if cost >= least or not all(starmap(inside.contains, points)):
+                break
+            if area and not all(map(area.faces, points)):
                 break
             lines = [*pairwise(points[::2])]
             cost += sum([weight for box, weight in obstacles if any(starmap(box.meets, lines))])

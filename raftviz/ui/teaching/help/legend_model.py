@@ -106,7 +106,7 @@ side | Partition | No message between servers crosses the tear, but one that has
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
     mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
     because of slow links or a bug, a side says only its size.
-contact:both | Client in a partition | A thin line joins each client to the server that it talks to.
+contact:both | Client in a partition | A thin line joins each client to the server that it talks to. Clients reach all sides, so the line runs around the tear.
     Clients belong to no side.
 cut:both | Cut link | A long barrier: all messages on this link are lost.
 cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
