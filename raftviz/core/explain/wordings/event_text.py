@@ -284,7 +284,7 @@ def is_unused_field(message: messages.Message, field: str) -> bool:
     if isinstance(message, messages.AppendEntriesResponse):
         if message.success:
             return field.startswith("conflict")
-        return field == "match_index" or not getattr(message, field)
+        return field == "match_index" or (field != "success" and not getattr(message, field))
     return isinstance(message, messages.NotLeader) and field == "serial"
 
 
