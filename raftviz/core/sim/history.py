@@ -791,7 +791,8 @@ class Moment:
         If a lesson hides the name of an enabled bug, the result is empty.
         """
         on = self.variants
-        return on if self.history.hidden_variants.isdisjoint(on) else ()
+        is_hidden = self.secrecy.hides_changed_rules
+        return on if not is_hidden and self.history.hidden_variants.isdisjoint(on) else ()
 
     @property
     def hides_bug(self) -> bool:

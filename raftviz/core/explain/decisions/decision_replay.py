@@ -3,9 +3,11 @@
 The history does not store these calls, because that would make each simulation slower and larger. But
 ``step`` is a pure function, so it makes the same calls again for the same server and input. A replay counts
 only if it has the recorded result. So nothing is claimed about a program that follows other rules.
+
+The same repetition with Raft's rules shows whether a bug has acted in an event.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
@@ -31,7 +33,7 @@ from raftviz.raft.algorithm import step
 from raftviz.raft.messages import VOTE_REQUESTS, Message
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.rules import RULES, ChangedRule, Rules
-from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.raft.server import Candidate, Leader, Persistent, PreCandidate, Server
 
 if TYPE_CHECKING:
     from raftviz.raft.variants import Variant
@@ -75,6 +77,24 @@ class DecisionReplay:
     happened: inputs.Input | None
     calls: tuple[RuleCall, ...]
     because: tuple[Explanation, ...]
+
+
+@attrs.frozen
+class RaftComparison:
+    """Raft's reasons for the state and the input of an event, and the changed rules that decided otherwise."""
+
+    because: tuple[Explanation, ...]
+    wrong_functions: frozenset[str] = frozenset()
+
+
+@attrs.frozen
+class _Result:
+    """What a server does with an input. If a wrong rule saves in two writes, ``saved`` has both states."""
+
+    server: Server
+    sent: tuple[tuple[Address, Message], ...]
+    saved: tuple[Persistent | None, Persistent]
+    because: tuple[Explanation, ...] = attrs.field(eq=False)
 
 
 class _RecordingRules:
@@ -198,34 +218,83 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
     history, before, after = moment.history, record.before, record.after
     assert isinstance(before, Host)
     assert isinstance(after, Host)
-    own = settings_of(history.settings, moment.network, before.id)
-    rules = _RecordingRules(own.variants)
-    cluster = attrs.evolve(cluster_at(moment, before.id), rules=cast("Rules", rules))
-    sent: list[tuple[Address, Message]] = []
-    try:
-        transition = step(cluster, before.server, happened)
-        if transition.persist is not None:
-            separate_part(cluster, before.disk, transition.persist)  # notes the call of its rule
-        if transition.persist is None or own.disk_us[1] or after.disk.writes:
-            sent += transition.messages
-        else:
-            _, transition = write_at_once(
-                before, transition, transition.persist, cluster, lambda _, new: sent.extend(new)
-            )
-    except ValueError:
+    rules = _RecordingRules(settings_of(history.settings, moment.network, before.id).variants)
+    result = _decide(moment, record, happened, cast("Rules", rules))
+    if result is None:
         if not record.has(faults.PANIC):
             return None
         return DecisionReplay(before.server, happened, tuple(rules.calls), record.because)
     calls = tuple(rules.calls)
-    if record.because and _reasons(record.because) != _reasons(transition.because):
+    if record.because and _reasons(record.because) != _reasons(result.because):
         return None
     if history.is_recording:
-        if not _has_state(after, transition.server) or not _has_sent(record, sent):
+        if not _has_state(after, result.server) or not _has_sent(record, result.sent):
             return None
         calls = tuple(call for call in calls if call.name not in _UNRECORDED)
     elif not record.because:  # an action that had no effect
         return None
-    return DecisionReplay(before.server, happened, calls, transition.because)
+    return DecisionReplay(before.server, happened, calls, result.because)
+
+
+def _decide(moment: Moment, record: Record, happened: inputs.Input, rules: Rules) -> _Result | None:
+    """Return what the server of an event does with these rules, or None if it stops with an error."""
+    before, after = record.before, record.after
+    assert isinstance(before, Host)
+    assert isinstance(after, Host)
+    has_latency = settings_of(moment.history.settings, moment.network, before.id).disk_us[1]
+    cluster, disk = attrs.evolve(cluster_at(moment, before.id), rules=rules), before.disk
+    sent: list[tuple[Address, Message]] = []
+    try:
+        transition = step(cluster, before.server, happened)
+        persist = transition.persist
+        part = None if persist is None else separate_part(cluster, disk, persist)
+        if persist is None or has_latency or after.disk.writes:
+            sent += transition.messages
+        else:
+            written, transition = write_at_once(
+                before, transition, persist, cluster, lambda _, new: sent.extend(new)
+            )
+            persist = written.durable
+    except ValueError:
+        return None
+    saved = persist or (disk.writes[-1].persistent if disk.writes else disk.durable)
+    return _Result(transition.server, tuple(sent), (part, saved), transition.because)
+
+
+def compare_with_raft(moment: Moment) -> RaftComparison | None:
+    """Give Raft the state and the input of the last event of a simulation. Return None if no server decided.
+
+    Raft decides differently if the server's new state, its messages or what it saves differ. A changed rule
+    with the same effect, or with only another reason, is no difference.
+    """
+    from raftviz.raft.variants import rules_with, variant_named  # noqa: PLC0415 - slow to import
+
+    record = moment.last
+    before, after = (record.before, record.after) if record else (None, None)
+    if record is None or not isinstance(before, Host) or not isinstance(after, Host):
+        return None
+    bugs = settings_of(moment.history.settings, moment.network, before.id).variants
+    changed = frozenset(rule for bug in bugs for rule in variant_named(bug).changed_rules)
+    # Both sides lack the safety check that each bug disables, because it is no rule of Raft.
+    correct: dict[str, Any] = {rule: getattr(RULES, rule) for rule in changed}
+    own, raft = rules_with(bugs), attrs.evolve(rules_with(bugs), **correct)
+    if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Crash | acts.Restart):
+        # The simulator removes what a wrong rule does not recover as soon as the server crashes.
+        is_damaged = record.has(faults.REFUSE_START, faults.START_EMPTY)
+        found = None if is_damaged else before.disk.durable
+        is_same = own.recovered(found) == raft.recovered(found)
+        return RaftComparison(record.because, frozenset(() if is_same else ("recovered",)))
+    happened = next(_inputs(moment, record, before, after), None)
+    if happened is None or not record.because:
+        return None
+    calls = _RecordingRules(bugs)
+    result = _decide(moment, record, happened, cast("Rules", calls))
+    expected = _decide(moment, record, happened, raft)
+    because = expected.because if expected else ()
+    if result == expected:
+        return RaftComparison(because)
+    wrong = frozenset(call.name for call in calls.calls if call.result != call.expected)
+    return RaftComparison(because, wrong or changed)
 
 
 def _reasons(because: tuple[Explanation, ...]) -> list[str]:
@@ -245,7 +314,7 @@ def _compared(server: Server) -> tuple[object, ...]:
     return type(role), of_role, copies, terms, log.last_index, server.commit_index
 
 
-def _has_sent(record: Record, sent: list[tuple[Address, Message]]) -> bool:
+def _has_sent(record: Record, sent: Sequence[tuple[Address, Message]]) -> bool:
     """Return whether a recording confirms the messages of a replay.
 
     A message can wait for the disk, and is then part of a later event. Without a message, only recorded

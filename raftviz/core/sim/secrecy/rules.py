@@ -59,6 +59,7 @@ class Secrecy:
     withheld_by_step: Details = frozenset()
     introduced: Details = frozenset()
     needs: Needs = NO_NEEDS
+    case_end: int = NEVER
 
     # The answers that need no rule.
     known_count: int = NEVER
@@ -91,6 +92,20 @@ class Secrecy:
     def hides_harm(self) -> bool:
         """Whether to omit violations, and the damage that they have done."""
         return self.phase >= _ASKED
+
+    def hides_harm_on_stage(self, count: int) -> bool:
+        """Return whether the stage omits the harm after this number of events. A case opens on its harm."""
+        return self.hides_harm and count < self.case_end
+
+    @property
+    def hides_changed_rules(self) -> bool:
+        """Whether to omit the names of all changed rules, because a case asks for them."""
+        return self.case_end < NEVER
+
+    @property
+    def shows_deletions(self) -> bool:
+        """Whether cards strike through deleted entries. In a case, students judge these deletions."""
+        return not self.hides_marks or self.case_end < NEVER
 
     @property
     def hides_marks(self) -> bool:
@@ -200,7 +215,8 @@ class Secrecy:
     def shows_known_commits(self) -> bool:
         """Whether tiles are solid or pale. A question can build on a commit, and ask who knows of it."""
         hidden_from = _PENDING if "commit_index" in self.withheld else _ASKED
-        is_usual = "commits" in self.details and self.phase < hidden_from
+        is_told = self.phase < hidden_from or self.case_end < NEVER
+        is_usual = "commits" in self.details and is_told
         return is_usual or "commit_index" in self.details
 
     @property
@@ -310,6 +326,10 @@ class Secrecy:
         """Return this secrecy without the details from which students could read an answer."""
         return attrs.evolve(self, details=self.details - details)
 
+    def of_case(self, end: int) -> "Secrecy":
+        """Return this secrecy while students examine the first ``end`` events for an illegal move."""
+        return attrs.evolve(self, case_end=end)
+
     def known_until(self, count: int = 0, time_us: int = 0) -> "Secrecy":
         """Return this secrecy without the events after a position, by default the displayed one."""
         return attrs.evolve(self, known_count=count, known_us=time_us)
@@ -352,6 +372,7 @@ class Secrecy:
         return attrs.evolve(
             self,
             phase=_FREE,
+            case_end=NEVER,
             viewpoint=None,
             hides_clients=False,
             hides_responses=False,

@@ -14,6 +14,7 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.details import USUAL_DETAILS, Detail
 from raftviz.core.sim.units import in_ms
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.authoring.case_checks import check_case
 from raftviz.teaching.lessons.authoring.decision_checks import why_not_posed
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.model.pointing import PointQuestion, without_answers
@@ -73,6 +74,10 @@ def _without_until(question: Question) -> str:
 
 def check_answers(run: LessonRun) -> Iterator[LessonFault]:
     """Find questions without a correct answer, or whose answer is visible in advance, and wrong explanations."""
+    return check_case(case, run) if (case := run.current.case) else _check_answers(run)
+
+
+def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
     for answer in run.current.answers.values():
         question, value = answer.question, answer.correct.value
         if isinstance(question, PointQuestion):

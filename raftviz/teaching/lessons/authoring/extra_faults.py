@@ -26,7 +26,11 @@ def find_fragile_answers(lesson: Lesson) -> list[LessonFault]:
         # Each part ends where the lesson waits for the next one.
         for _ in chain([None], walk_step(run)):
             question = run.current.question
-            if question is None or question.about_bug or question.kind == "decide":
+            if (
+                question is None
+                or question.about_bug
+                or run.current.posed.get(run.current.block_index)
+            ):
                 continue
             if sentence := next(_misfits(run, question), ""):
                 notes.append(LessonFault(question.line, sentence))

@@ -27,6 +27,8 @@ _TASK_S = 30
 """The time in seconds that students need for a task: to find an action in the window and perform it."""
 _QUESTION_S = 30
 """The time in seconds in which students think about a question."""
+_MOVE_S = 20
+"""The time in seconds in which students examine a move of a case."""
 
 _FRAME_S = 0.25
 
@@ -45,9 +47,12 @@ def estimated_minutes(lesson: Lesson) -> float:
 def _text_s(step: LessonStep) -> float:
     words = words_of(step) + sum(words_in(action.sentence) for action in step.all(PlayedAction))
     for question in step.predictions:
-        texts = (question.question, question.because, *(option.text for option in question.options))
+        options = () if step.case else question.options
+        texts = (question.question, question.because, *(option.text for option in options))
         words += sum(map(estimated_words, texts))
-    return words / _WORDS_PER_S + _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions)
+    moves = len(step.case.own_reasons) if step.case else 0
+    work_s = _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions) + _MOVE_S * moves
+    return words / _WORDS_PER_S + work_s
 
 
 def _playback_s(session: Session, part: StepPart) -> float:

@@ -27,6 +27,7 @@ from raftviz.teaching.lessons.model.blocks import (
     ViewDirective,
     WritingTask,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 from raftviz.teaching.lessons.model.need_words import needs_of_block
 from raftviz.teaching.lessons.model.passages import passages_in
@@ -105,6 +106,11 @@ class LessonStep:
     def predictions(self) -> list[Question]:
         """The questions of the step, in order."""
         return self.all(Question)
+
+    @property
+    def case(self) -> CaseQuestion | None:
+        """The case of the step, which is not posed yet, or None."""
+        return next(iter(self.all(CaseQuestion)), None)
 
     @property
     def has_work(self) -> bool:

@@ -85,7 +85,7 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
         elif found := _DIRECTIVE.match(line):
             fence, name = found[1], found[2].lower()
             is_kept, rest = name not in _ONLY_SHOWN, found[3]
-            if name in ("predict", "point", "decide", "until", "play", "sliders"):
+            if name in ("predict", "point", "decide", "case", "until", "play", "sliders"):
                 rest = ""
             yield f"{{{name}}} {rest}" if is_kept else ""
         elif _HEADING.match(line):

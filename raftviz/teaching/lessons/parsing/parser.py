@@ -55,11 +55,13 @@ from raftviz.teaching.lessons.model.blocks import (
     ViewDirective,
     WritingTask,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonHead, LessonStep
 from raftviz.teaching.lessons.model.need_words import booked_names
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.case_parser import check_case_is_alone, parse_case
 from raftviz.teaching.lessons.parsing.challenge_rules import read_rules
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
@@ -197,6 +199,8 @@ class _LessonReader:
     decision_ids: Counter[str] = attrs.field(factory=Counter)
     ideas: dict[str, WrongIdea] = attrs.field(factory=dict)
     """The ideas above the next question, by their names."""
+    case_moves: LessonAction = attrs.field(init=False)
+    """The action that makes the moves of the last case."""
 
     def start(
         self, head: FrontMatter, seed: int | None
@@ -289,6 +293,8 @@ class _LessonReader:
                 block = self._block(directive)
                 if isinstance(block, WrongIdea):
                     continue
+                if isinstance(block, CaseQuestion):
+                    yield self.case_moves
                 if isinstance(block, SliderBlock) and directive.rest:
                     yield self._text(Prose, directive.rest, directive.line)
                 yield block
@@ -544,6 +550,12 @@ class _LessonReader:
     def point(self, directive: Directive) -> Block:
         return parse_point(directive, self.servers, self.links)
 
+    def case(self, directive: Directive) -> Block:
+        created = self.draft.new_servers
+        self.case_moves, question = parse_case(directive, self.draft, self.servers, self.links)
+        self.servers += self.draft.new_servers - created
+        return question
+
     def idea(self, directive: Directive) -> Block:
         if directive.rest in self.ideas:
             raise directive.error(f"two ideas have the name “{directive.rest}”; rename one of them")
@@ -595,6 +607,7 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
             same = [Prose(same[0].line, "\n\n".join(texts), paper_text=paper_text)]
         joined += same
     _check_behind_questions(joined)
+    check_case_is_alone(joined)
     check_after_sliders(joined)
     for block in joined:
         if isinstance(block, ViewDirective):
@@ -662,6 +675,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     "idea": (_LessonReader.idea, "a name, such as “all-servers”", ""),
     "decide": (_LessonReader.decide, "", ""),
     "point": (_LessonReader.point, "the text of the question", ""),
+    "case": (_LessonReader.case, "the text of the question", ""),
     "write": (_LessonReader.write, "the name of a rule, such as “may_vote”", ""),
     "do": (_LessonReader.do, "", _STATEMENTS),
     "play": (_LessonReader.play, "a sentence that says what happens", _STATEMENTS),

@@ -31,7 +31,7 @@ from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.blocks import Hint, Prose, StatementBlock, Task
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.passages import is_timeless
-from raftviz.teaching.lessons.model.questions import Question, message_words
+from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 from raftviz.teaching.lessons.running.explanations import (
     COMMAND,
@@ -232,7 +232,8 @@ class AssumptionGuard:
                 cursor = step.position if latest is None else session.cursor
                 own = StepCircumstances.at(session, cursor, step)
                 step.question_departure = self._departure(number, step, own)
-            if (posed := step.posed.get(step.block_index)) and posed.decision is None:
+            posed = step.posed.get(step.block_index)
+            if isinstance(posed, DecisionQuestion) and posed.decision is None:
                 sentence = f"The question is about a cluster in which the {message_words(posed.message)} comes."
                 step.question_departure = Departure(sentence, is_inherited=True)
             elif posed and self._has_acted(first):
@@ -270,7 +271,8 @@ class AssumptionGuard:
         question = step.step.blocks[step.block_index]
         assert isinstance(question, Question)
         text = f"{question.question} {without_pointers(question.because)}"
-        fits_every_run = question.about_bug or (question.is_marked and not SERVER.search(text))
+        is_general = question.is_marked and not SERVER.search(text)
+        fits_every_run = question.about_bug or step.case or is_general
         assumed = None if fits_every_run else self._assumed_at((number, step.block_index))
         if assumed is None:
             return None

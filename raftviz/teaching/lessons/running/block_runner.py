@@ -13,8 +13,10 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
     ViewDirective,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
+from raftviz.teaching.lessons.running.case_moves import case_moves
 from raftviz.teaching.lessons.running.challenge import Part
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 
@@ -84,9 +86,15 @@ class BlockRunner:
         session.finish_move()
 
     def _pose(self) -> bool:
-        """If the step has just reached a decision, run until its message is on its way, and return True."""
+        """If the step has just reached a decision, run until its message is on its way, and return True.
+
+        If it has reached a case, find the moves of this case.
+        """
         step, session = self._progress.current, self._session
         question, start = step.question, session.cursor
+        if isinstance(question, CaseQuestion) and step.block_index not in step.posed:
+            moves = case_moves(session.moment, len(question.own_reasons))
+            step.posed[step.block_index] = question.posed(moves)
         if not isinstance(question, DecisionQuestion) or step.block_index in step.posed:
             return False
         # A slide has already found the decision in its own run.

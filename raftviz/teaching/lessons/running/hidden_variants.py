@@ -45,7 +45,7 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
     """Return the bugs that the window must not name yet. ``steps`` are the steps that the student has begun.
 
     A bug is no longer hidden if the student has seen a link to its description, or the corrected
-    code. The answer to a question can also show this code, or describe the repair. A challenge that
+    code. The answer to a question can also show this code, describe the repair, or solve a case. A challenge that
     states its wrong rule hides nothing.
     """
     if lesson.wrong_rule and not lesson.candidates:
@@ -55,7 +55,7 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
         block.line
         for step in lesson.steps
         for block in (*step.all(Bugfix), *step.predictions)
-        if not isinstance(block, Question) or block.about_bug in ("code", "repairs")
+        if not isinstance(block, Question) or step.case or block.about_bug in ("code", "repairs")
     ]
     explained_to = max((line for line in fixes if line < end), default=-1)
     return frozenset(

@@ -11,6 +11,7 @@ from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.core.sim.secrecy.sources import of_step
 from raftviz.core.sim.staging import ALL_PERMITTED, Permissions, Staging, VerdictMarks
 from raftviz.teaching.lessons.model.blocks import ViewDirective
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.pointing import (
     MessageTarget,
     ServerTarget,
@@ -20,6 +21,8 @@ from raftviz.teaching.lessons.model.pointing import (
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_of
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
+
+_KNOWN_IN_CASES: Details = frozenset({"commits", "values"})
 
 
 def open_questions(progress: StepProgress) -> dict[int, Question]:
@@ -106,6 +109,11 @@ def secrecy_of(
         shows_past or progress.block_index in progress.answers or progress.open_decision
     ):
         phase = Phase.ASKED
+    is_case = isinstance(asked, CaseQuestion)
+    if (
+        is_case
+    ):  # Each position of a case is a part of the question, and shows what its servers know.
+        phase, given = Phase.ASKED, given | (_KNOWN_IN_CASES - change.hidden)
     needs = progress.step.block_needs
     choices = (_servers_of(question, needs[at], servers) for at, question in questions.items())
     secrecy = of_step(
@@ -122,6 +130,8 @@ def secrecy_of(
     )
     if questions:
         secrecy = without_answers(secrecy, questions.values())
+    if is_case:
+        return secrecy.of_case(progress.position.count)
     if is_reached:
         return secrecy.known_until(progress.position.count, int(progress.position.time_us))
     return secrecy

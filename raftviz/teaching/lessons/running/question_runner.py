@@ -47,6 +47,8 @@ class QuestionRunner:
         question = step.question
         if question is None:
             return None
+        if step.case:  # The student has looked at an earlier move, which needs no new branch.
+            session.restore_cursor(step.position)
         first = shared_events(step.position, session.branch)
         is_decision = isinstance(question, DecisionQuestion)
         if is_decision or not (
@@ -166,7 +168,7 @@ class QuestionRunner:
         step, session = self._progress.current, self._session
         self.check_assumptions()
         question, shown = step.question, session.cursor
-        if question is None or question.about_bug or step.question_departure:
+        if question is None or question.about_bug or step.case or step.question_departure:
             return step.question_departure is None
         if not any(session.branch.acts(shared_events(step.position, shown.branch), shown.count)):
             if step.returned_to == step.block_index:

@@ -208,7 +208,8 @@ class LessonRun:
     @property
     def folding(self) -> Folding:
         """Which texts of the step are unfolded now. A slide chooses its pictures itself."""
-        has_moments = self.lesson.has_cluster and not is_timeless(self.current.step.blocks)
+        step = self.current.step
+        has_moments = self.lesson.has_cluster and not (is_timeless(step.blocks) or step.case)
         return self.passages.folding(follows_time=has_moments and not self.is_slide)
 
     def open_passage(self, text: PassageText) -> None:

@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.model.blocks import (
     SliderTask,
     Task,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.evidence import LessonMove, task_id
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.passages import acts_at_once, waits_for_tasks
@@ -184,8 +185,8 @@ class StepProgress:
     """The indexes of the finished tasks, and the positions at which the student finished them."""
     answers: dict[int, Answer] = attrs.field(factory=dict)
     wrong_tries: tuple[WrongTry, ...] = ()
-    posed: dict[int, DecisionQuestion] = attrs.field(factory=dict)
-    """The decisions that the step has reached, as they are asked in this run."""
+    posed: dict[int, DecisionQuestion | CaseQuestion] = attrs.field(factory=dict)
+    """The decisions and the case that the step has reached, as they are asked in this run."""
     decided_count: int = 0
     """The number of events before the last decision that the student has made in this step, or 0."""
     waiting_actions: list[LessonAction] = attrs.field(factory=list)
@@ -260,6 +261,11 @@ class StepProgress:
         """The decision that the student can make now. After a departure, there is none."""
         question = None if self.question_departure else self.question
         return question.decision if isinstance(question, DecisionQuestion) else None
+
+    @property
+    def case(self) -> CaseQuestion | None:
+        """The case of the step with its moves, whether it is open or solved, or None."""
+        return next((it for it in self.posed.values() if isinstance(it, CaseQuestion)), None)
 
     def tried(self, question: Question) -> list[float]:
         """Return the wrong answers after which this question stayed open, in order."""

@@ -217,10 +217,11 @@ def stage_state(
         moment, preview = as_seen(moment), None
     whole = moment.state
     history, secrecy = moment.history, moment.secrecy
-    harm = NO_HARM if secrecy.hides_harm else harm_at(moment, violations)
+    hides_harm = secrecy.hides_harm_on_stage(moment.count)
+    harm = NO_HARM if hides_harm else harm_at(moment, violations)
     # Before terms are introduced, tickets are facts, so a question keeps them as they were.
     keeps_tickets = secrecy.precedes_terms and history.settings.options.machine == "seats"
-    if keeps_tickets or (whole.network.is_whiteboard and not secrecy.hides_harm):
+    if keeps_tickets or (whole.network.is_whiteboard and not hides_harm):
         harm = _with_rivals(harm, moment)
     cluster = _shown_part(whole, secrecy.shown_details)
     network, hosts = preview or cluster.network, cluster.hosts

@@ -106,7 +106,7 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
         follower = state.all_hosts[check.follower]
         if shown_log(follower).term_at(check.index) != check.found:
             check = None  # The row no longer shows what the follower has compared.
-    deletions = () if moment.secrecy.hides_marks else tuple(_deletions(moment, records))
+    deletions = tuple(_deletions(moment, records)) if moment.secrecy.shows_deletions else ()
     if deletions and not moment.network.is_whiteboard:
         deletions += tuple(_same_deletions(moment, subject.number, deletions[0]))
     return LogsFocus(

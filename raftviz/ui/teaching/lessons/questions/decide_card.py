@@ -46,7 +46,7 @@ def decide_card(
     """
     step = run.current
     question, answer = step.posed.get(at), step.answers.get(at)
-    if question is None or (decision := question.decision) is None:
+    if not isinstance(question, DecisionQuestion) or (decision := question.decision) is None:
         return None
     if answer is not None:
         is_usual = not answer.is_own or answer.departure is not None

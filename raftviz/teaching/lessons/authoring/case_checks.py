@@ -1,0 +1,48 @@
+"""Find out why a case has no single answer, or no harm on which it could open."""
+
+from collections.abc import Iterator
+
+from raftviz.core.properties.properties import harmful
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.sim.history import Moment
+from raftviz.system.word_lists import listed
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.model.cases import CaseQuestion, functions_of
+from raftviz.teaching.lessons.running.case_moves import comparisons
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+
+def check_case(case: CaseQuestion, run: LessonRun) -> Iterator[LessonFault]:
+    """Yield the first error of the posed case of the current step."""
+    if sentence := _error(case, run):
+        yield LessonFault(case.line, sentence)
+
+
+def _error(case: CaseQuestion, run: LessonRun) -> str:
+    if not case.moves:
+        return "the moves of a case need the whiteboard; add “whiteboard on” to “start”"
+    position, illegal = run.current.position, case.illegal_moves
+    end = Moment(run.session.history, position.branch, position.count, int(position.time_us))
+    if any(found.wrong_functions for found in comparisons(end, 0, case.moves[0].first)):
+        return "the bug acts before the first move of the case; change the preparation"
+    if not illegal:
+        return "Raft decides the same in each move; enable a bug in “start”, and let it act once"
+    if len(illegal) > 1:
+        numbers = listed(str(move + 1) for move in illegal)
+        return f"Raft decides differently in the moves {numbers}; let the bug act in only one move"
+    if not harmful(run.session.checker.violations_at(end.branch, end.count)):
+        return "the run violates no property of Raft; add the moves that lead to the harm"
+    return _rule_error(case, illegal[0])
+
+
+def _rule_error(case: CaseQuestion, move: int) -> str:
+    broken = [f"“{case.rules[at]}”" for at in case.rules_broken_by(move)]
+    if len(broken) > 1:
+        return f"move {move + 1} fits the rules {listed(broken)}; offer only one of them"
+    if not broken:
+        wrong = case.moves[move].wrong_functions
+        fitting = " or ".join(f"“{rule}”" for rule in RULES if wrong & functions_of(rule))
+        return f"move {move + 1} breaks none of the offered rules; add {fitting}"
+    if case.own_reasons[move]:
+        return f"move {move + 1} is the illegal one; move its explanation to the line “because: …”"
+    return ""

@@ -1,0 +1,106 @@
+"""Parse the directive ``{case}``, in which the student finds the one illegal move of a finished run.
+
+```{case} Which move broke which rule?
+rules: vote-once, up-to-date, count-copies, commit
+- elect S1 with S2 S3
+- copy S1 -> S2 `because: Why this move is legal.`
+```
+"""
+
+import re
+from itertools import chain
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.scenario.parser import read_statements
+from raftviz.core.scenario.statement_grammar import ScenarioDraft
+from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
+from raftviz.core.scenario.typed_text import comma_separated, keyword
+from raftviz.core.sim.actions.types import VariantAction, Whiteboard
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, settings_in
+from raftviz.teaching.lessons.model.blocks import Block, LessonAction
+from raftviz.teaching.lessons.model.cases import CaseQuestion, accusation_options
+from raftviz.teaching.lessons.model.passages import is_work
+from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.parsing.question_parser import QuestionParser
+
+FEWEST_MOVES, MOST_MOVES = 3, 14
+FEWEST_RULES, MOST_RULES = 4, 6
+
+_SETTINGS = {"rules", "because", "id", "lesson"}
+_MOVE = re.compile(rf"-\s*{TEXT_AND_SETTINGS}")
+
+
+def parse_case(
+    directive: Directive, draft: ScenarioDraft, servers: int, links: dict[tuple[str, str], int]
+) -> tuple[LessonAction, CaseQuestion]:
+    """Return the action that makes the moves of a case, and the question about them. Raises ScriptError."""
+    parser = QuestionParser(directive, servers, links, _SETTINGS)
+    rules = _rules(directive, *parser.settings.get("rules", ("", -1)))
+    if not FEWEST_MOVES <= len(parser.options) <= MOST_MOVES:
+        raise directive.error(
+            f"“{{case}}” needs {FEWEST_MOVES} to {MOST_MOVES} moves, each in a line such as "
+            "“- elect S1 with S2 S3”"
+        )
+    moves = [_move(directive, draft, at, line) for at, line in parser.options]
+    question = CaseQuestion(
+        directive.line,
+        directive.sentence,
+        parser.question_id(),
+        accusation_options(len(moves), rules, directive.line),
+        parser.settings.get("because", ("", 0))[0],
+        is_shuffled=False,
+        lesson=parser.lesson(),
+        allows_retry=True,
+        rules=rules,
+        own_reasons=tuple(reason for _, reason in moves),
+    )
+    return LessonAction(directive.line, tuple(move for move, _ in moves), None), question
+
+
+def check_case_is_alone(blocks: list[Block]) -> None:
+    """Raise ScriptError if a step with a case has other work or later actions, which would change its run."""
+    for at, case in enumerate(blocks):
+        if isinstance(case, CaseQuestion):
+            later = (block for block in blocks[at + 1 :] if isinstance(block, LessonAction))
+            for other in chain(filter(is_work, blocks), later):
+                if other is not case:
+                    message = (
+                        "a step with a “{case}” has no other work; begin a new step for this block"
+                    )
+                    raise ScriptError(message, other.line, 1)
+
+
+def _rules(directive: Directive, text: str, at: int) -> tuple[str, ...]:
+    rules = tuple(keyword(rule) for rule in comma_separated(text) if rule)
+    for number, rule in enumerate(rules):
+        if rule not in RULES:
+            raise directive.unknown("rule", rule, RULES, at)
+        if rule in rules[:number]:
+            raise directive.error(f"the rule “{rule}” is listed twice", at)
+    if not FEWEST_RULES <= len(rules) <= MOST_RULES:
+        raise directive.error(
+            f"“{{case}}” needs the ids of {FEWEST_RULES} to {MOST_RULES} rules, as in "
+            "“rules: vote-once, up-to-date, count-copies, commit”",
+            at,
+        )
+    return rules
+
+
+def _move(
+    directive: Directive, draft: ScenarioDraft, at: int, line: str
+) -> tuple[NumberedStatement, str]:
+    """Return the action in a line, and the author's words on why it is legal."""
+    found = _MOVE.fullmatch(line)
+    assert found is not None  # any text after the hyphen matches
+    settings = dict(settings_in(found["settings"]))
+    if settings.keys() - {"because"}:
+        raise directive.error("a move can only end with `because: …`", at)
+    read = read_statements(found["text"], draft, directive.line_at(at))
+    statement = read[0].statement if len(read) == 1 else None
+    if not isinstance(statement, ActionStatement):
+        raise directive.error("a move must be one action, such as “copy S1 -> S2”", at)
+    if isinstance(statement.act, VariantAction | Whiteboard):
+        message = "the bug and the whiteboard stay on during a case; move this line to “start”"
+        raise directive.error(message, at)
+    return read[0], settings.get("because", "")

@@ -1,0 +1,121 @@
+"""The words for a move of a case: its line in the list, its messages, and why it is legal."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from raftviz.core.explain.moves.titles import played_title
+from raftviz.core.explain.wordings import event_text
+from raftviz.core.session.moves import PlayedMove
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.raft import messages
+from raftviz.raft import reasons as why
+from raftviz.raft.addresses import Naming
+from raftviz.raft.log import Entry
+from raftviz.teaching.lessons.model.cases import MessageLine
+
+_NO_DECISION = "No server decides anything in this move. Raft must survive such faults."
+
+_REQUESTS = (
+    messages.RequestVoteRequest, messages.AppendEntriesRequest, messages.InstallSnapshotRequest,
+    messages.TimeoutNowRequest, messages.ReadIndexRequest, messages.ClientRequest,
+)  # fmt: skip
+
+_OBVIOUS_FIELDS = frozenset({"candidate_id", "leader_id", "serial", "round", "offset", "data"})
+
+_ROUTINE = frozenset({
+    why.ALREADY_DURABLE, why.START_ELECTION, why.RESEND_VOTE_REQUESTS, why.RESEND_ENTRIES, why.STEP_DOWN,
+    why.FOLLOW_LEADER, why.COUNT_VOTE, why.NOTE_REFUSAL, why.BACK_OFF,
+})  # fmt: skip
+"""These reasons explain a move only if it has no others."""
+
+_USUAL = frozenset({why.STORE_ENTRIES, why.COUNT_COPY, why.HEAR_HEARTBEAT, why.WIN_ELECTION})
+"""These reasons give way to those of votes, refusals, deletions and commits."""
+
+_MOST_REASONS = 2
+
+
+def neutral_title(move: PlayedMove) -> str:
+    """Return what a move attempts, such as “S1 copies to S2”. Only the picture shows its result."""
+    act, end = move.act, move.end
+    naming = end.naming
+    if isinstance(act, acts.Release | acts.Deliver | acts.Drop):
+        flight = act.flight(move.before)
+        noun = "request" if _is_request(flight) else "response"
+        source, target = naming.name(flight.source), naming.name(flight.target)
+        if any(isinstance(record.event, Delivered) for _, record in move.records):
+            return f"{source}'s {noun} reaches {target}"
+        return f"{source}'s {noun} to {target} is lost"
+    if not isinstance(act, acts.ExchangeMove):
+        return str(played_title(end.history, end.branch, move.first, end.count))
+    reach = act.reach
+    sender, receivers = naming.name(reach.sender), naming.names(reach.receivers)
+    if isinstance(act, acts.Copy):
+        title = f"{sender} copies{f' up to #{act.up_to}' if act.up_to else ''} to {receivers}"
+    elif isinstance(act, acts.Elect):
+        title = f"{sender} times out{f', and asks {receivers}' if reach.receivers else ''}"
+    else:
+        title = f"{sender} asks {receivers} for {'votes' if reach.receivers[1:] else 'a vote'}"
+    return f"{title}; {reach.mishap.clause}" if reach.mishap else title
+
+
+def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:
+    """Return the messages that arrive in a move, or are held or lost. Equal messages share a line."""
+    naming, lines = move.end.naming, []
+    groups: dict[tuple[str, str, str, int, int], list[Flight]] = {}
+    on_link = Counter[tuple[int, int]]()  # A retry must not join the line of an earlier message.
+    for flight, fate in _flights(move):
+        link = flight.source, flight.target
+        on_link[link] += 1
+        common_end = flight.source if _is_request(flight) else flight.target
+        fields = ", ".join(_fields(flight.message, naming))
+        key = messages.message_name(flight.message), fields, fate, common_end, on_link[link]
+        groups.setdefault(key, []).append(flight)
+    for (kind, fields, fate, *_), flights in groups.items():
+        sources = ", ".join(dict.fromkeys(naming.name(flight.source) for flight in flights))
+        targets = ", ".join(dict.fromkeys(naming.name(flight.target) for flight in flights))
+        lines.append(MessageLine(f"{sources} → {targets}", kind, fields, fate))
+    return tuple(lines)
+
+
+def _is_request(flight: Flight) -> bool:
+    return isinstance(flight.message, _REQUESTS)
+
+
+def _flights(move: PlayedMove) -> Iterator[tuple[Flight, str]]:
+    for _, record in move.records:
+        if isinstance(event := record.event, Delivered | Lost):
+            yield event.flight, "lost" if isinstance(event, Lost) else ""
+        yield from ((flight, "held") for flight in record.flights if isinstance(flight, HeldFlight))
+
+
+def _fields(message: messages.Message, naming: Naming) -> Iterator[str]:
+    for field in event_text.message_fields(message):
+        value = getattr(message, field)
+        if field in _OBVIOUS_FIELDS or event_text.is_unused_field(message, field):
+            continue
+        text = (
+            _entries(value, naming)
+            if isinstance(value, tuple)
+            else event_text.message_field_text(field, value, naming)
+        )
+        yield f"{event_text.paper_spelling(field)} {text}"
+
+
+def _entries(entries: tuple[Entry, ...], naming: Naming) -> str:
+    texts = (f"#{entry.index} t{entry.term} {entry.text_in(naming)}" for entry in entries)
+    return f"[{', '.join(texts)}]"
+
+
+def legal_words(because: Iterable[why.Explanation], naming: Naming) -> str:
+    """Return Raft's reasons for those decisions of a move that students are most likely to doubt."""
+    firsts: dict[why.Reason, why.Explanation] = {}
+    for explanation in because:
+        firsts.setdefault(explanation.reason, explanation)
+    doubted = [reason for reason in firsts if reason not in _ROUTINE] or [*firsts][-1:]
+    chosen = sorted(doubted, key=lambda reason: reason in _USUAL)[:_MOST_REASONS]
+    told = (replace(firsts[reason], naming=naming) for reason in firsts if reason in chosen)
+    return " ".join(explanation.sentence for explanation in told) or _NO_DECISION
