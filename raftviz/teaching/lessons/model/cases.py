@@ -71,6 +71,11 @@ class MessageLine(NamedTuple):
     fields: str
     fate: str = ""
 
+    @property
+    def head(self) -> str:
+        """All but the fields: “S1 → S2, S3 RequestVote (held)”."""
+        return f"{self.link} {self.kind}" + (f" ({self.fate})" if self.fate else "")
+
 
 @attrs.frozen
 class CaseMove:
@@ -126,6 +131,26 @@ class CaseQuestion(Question):
         illegal = self.illegal_moves
         broken = self.rules_broken_by(illegal[0]) if len(illegal) == 1 else []
         return Accusation(illegal[0], broken[0]) if len(broken) == 1 else None
+
+    @property
+    def numbered_moves(self) -> dict[float, str]:
+        """The answers of a class, which votes only for a move. Each value includes the broken rule."""
+        rule = self.solution.rule if self.solution else 0
+        return {
+            self.value_of(Accusation(at, rule)): f"{at + 1})  {move.title}"
+            for at, move in enumerate(self.moves)
+        }
+
+    @property
+    def verdict(self) -> str:
+        """The sentences that name the illegal move and its rule."""
+        if self.solution is None:
+            return "This run has no single illegal move."
+        move, rule = self.solution
+        return (
+            f"Move {move + 1} is illegal: {self.moves[move].title}. "
+            f"It breaks the rule “{brief_rule(self.rules[rule])}”."
+        )
 
     def answer_in(self, scene: StateView) -> float | None:  # noqa: ARG002 - the moves are over
         """Return the answer that stands for the ``solution``."""

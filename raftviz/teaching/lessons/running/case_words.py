@@ -98,14 +98,15 @@ def _fields(message: messages.Message, naming: Naming) -> Iterator[str]:
         if field in _OBVIOUS_FIELDS or event_text.is_unused_field(message, field):
             continue
         text = (
-            _entries(value, naming)
+            entries_text(value, naming)
             if isinstance(value, tuple)
             else event_text.message_field_text(field, value, naming)
         )
         yield f"{event_text.paper_spelling(field)} {text}"
 
 
-def _entries(entries: tuple[Entry, ...], naming: Naming) -> str:
+def entries_text(entries: Iterable[Entry], naming: Naming) -> str:
+    """Return entries in one line, such as “[#1 t2 book Ann]”."""
     texts = (f"#{entry.index} t{entry.term} {entry.text_in(naming)}" for entry in entries)
     return f"[{', '.join(texts)}]"
 

@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
     WritingTask,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.pointing import targets_of
@@ -43,6 +44,7 @@ from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.python_code import code_block
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.teaching.lessons.handouts.handout_case import accusation_form, legal_moves_html
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import results_html
 
 LINE = "_" * 76
@@ -132,6 +134,8 @@ def answer_form(
         # Do not print the versions of the code from which students choose. They would reveal the
         # answer to another question: which rule contains the bug.
         return empty_lines(CODE_LINES, "Correct code: ")
+    if isinstance(question, CaseQuestion):
+        return accusation_form(question) + ("" if is_brief else empty_lines(2, "Why? "))
     options = [f"☐ &nbsp;{escape(text)}" for text in question.choices(servers).values()]
     if targets_of(question, servers):
         options = [" &nbsp; ".join(option.replace(" ", "&nbsp;") for option in options)]
@@ -151,6 +155,8 @@ def answer_html(question: Question, answer: str | None) -> str:
     because = escape(without_markup(question.because))
     if question.about_bug == "code" and answer:
         return f"<p>Correct answer:</p>{code_block(answer, LIGHT)}<p>{because}</p>"
+    if isinstance(question, CaseQuestion):
+        return f"<p>{escape(question.verdict)} {because}</p>{legal_moves_html(question)}"
     sentence = with_full_stop(answer or "it depends on earlier actions")
     return f"<p>Correct answer: {escape(sentence)} {because}</p>"
 

@@ -39,7 +39,6 @@ from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.answers import answer_words, correct_words
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 from raftviz.teaching.lessons.running.step_diagrams import request_at
-from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
@@ -54,6 +53,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     solution_html,
     text_html,
 )
+from raftviz.ui.teaching.lessons.handouts.handout_case import moves_html
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html, slide_picture_html
 
 _PAPER_LINES = 4
@@ -216,18 +216,20 @@ class _Composer:
         public = _for_students(lesson, step, numbers)
         # The title of a step can be the answer to its own question.
         sheet = title if public and not has_asked and not step.predictions else ""
+        sheet = title if step.case else sheet  # But the title of a case names its harm.
         needs_picture = True
         for block in step.blocks:
             part = solved.get(block.line)
             answer = part.answer if part else None
             if self._omits:
-                self._add_omitted(block, lesson, answer)
+                self._add_omitted(block, lesson, part)
             elif isinstance(block, Question):
                 # Students have different bugs, and a picture would show the effect of only one.
                 has_picture = lesson.has_cluster and not (block.about_bug or step.is_only_study)
                 asked = part.start.moment if part and answer and has_picture else None
                 sheet += self._new_picture([asked] if asked else [])
                 sheet += messages_html(asked) if asked and needs_selection(step) else ""
+                sheet += _case_table(part)
                 question = answer.question if answer else block
                 self._add_question(sheet, question, lesson.servers, correct_words(answer))
                 self._asked.add(lesson.name)
@@ -250,16 +252,17 @@ class _Composer:
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier
 
-    def _add_omitted(self, block: Block, lesson: Lesson, answer: Answer | None) -> None:
+    def _add_omitted(self, block: Block, lesson: Lesson, part: StepPart | None) -> None:
         """Add a block to the solutions. Keep a question for the end of the sheets."""
         if isinstance(block, Question):
+            answer = part.answer if part else None
             question = answer.question if answer else block
             head = self._numbered(on_paper(question), question.facts)
             self.solutions.add(head + answer_html(question, correct_words(answer)))
             if self._later_heading:
                 self.sheets.add("<p><i>More questions of this lesson are at the end.</i></p>")
             form = answer_form(question, lesson.servers, is_brief=True)
-            self._later_questions.append(self._later_heading + head + form)
+            self._later_questions.append(self._later_heading + _case_table(part) + head + form)
             self._later_heading = ""
         else:
             self.solutions.add(block_html(block, lesson) + solution_html(block))
@@ -365,6 +368,12 @@ class _Composer:
             self.sheets.end_page("<p><i>Write your answer before you turn the page.</i></p>")
             self._open.clear()
         self.sheets.add(html)
+
+
+def _case_table(part: StepPart | None) -> str:
+    """Return the moves of the case that a part asks, or an empty text for another question."""
+    case = part.start.state.current.case if part else None
+    return moves_html(case, part.start.moment) if part and case else ""
 
 
 def _finished_diagrams(step: LessonStep, solved: dict[int, StepPart]) -> list[Moment]:

@@ -1,0 +1,78 @@
+"""Writes a case for paper: a table of its moves, the form for the accusation, and the solution."""
+
+from collections.abc import Iterator
+from html import escape
+
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.raft.addresses import Naming
+from raftviz.raft.server import role_name
+from raftviz.teaching.lessons.markup.markdown import without_markup
+from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
+from raftviz.teaching.lessons.running.case_words import entries_text
+from raftviz.ui.base.widgets.line_breaks import unbroken
+
+_HEAD = (
+    '<table width="100%" border="1" cellspacing="0" cellpadding="3" '
+    'style="border-collapse: collapse; border-color: #b0b6c0; font-size: 12px">'
+    '<thead><tr><th width="62%" align="left">Move, and its messages</th>'
+    '<th align="left">What is new after the move</th></tr></thead>'
+)
+
+
+def moves_html(case: CaseQuestion, end: Moment) -> str:
+    """Return a table with the messages of each move, and with what the move changes on each server."""
+    if not case.moves:
+        return ""
+    rows = [_row("At the start", [], _changes(end, None, case.moves[0].first))]
+    for title, move in zip(case.numbered_moves.values(), case.moves, strict=True):
+        messages = [f"{line.head}: {line.fields}" for line in move.messages]
+        rows.append(_row(title, messages, _changes(end, move.first, move.end)))
+    return f"{_HEAD}{''.join(rows)}</table>"
+
+
+def _row(title: str, messages: list[str], changes: list[str]) -> str:
+    left = "<br>".join([f"<b>{escape(title)}</b>", *(escape(unbroken(text)) for text in messages)])
+    right = "<br>".join(escape(unbroken(text)) for text in changes) or "nothing"
+    return f'<tr><td valign="top">{left}</td><td valign="top">{right}</td></tr>'
+
+
+def _changes(end: Moment, first: int | None, last: int) -> list[str]:
+    """Return how the servers change between two positions. Without ``first``, return all their facts."""
+    history, branch, naming = end.history, end.branch, end.naming
+    earlier = () if first is None else history.servers_at(branch, first)
+    servers_of: dict[str, list[str]] = {}
+    for server in history.servers_at(branch, last):
+        old: list[str] = []
+        if first is not None and server in earlier:
+            old += _facts(history.host_at(branch, server, first), naming)
+        facts = _facts(history.host_at(branch, server, last), naming)
+        if new := ", ".join(fact for fact in facts if fact not in old):
+            servers_of.setdefault(new, []).append(naming.name(server))
+    return [f"{', '.join(names)}: {facts}" for facts, names in servers_of.items()]
+
+
+def _facts(host: Host, naming: Naming) -> Iterator[str]:
+    server = host.server
+    yield role_name(server) if host.is_up else host.status_word
+    vote = f"voted {naming.name(server.voted_for)}" if server.voted_for else "no vote"
+    yield f"term {server.current_term} ({vote})"  # The same vote can be new in another term.
+    if server.snapshot:
+        yield f"snapshot up to #{server.snapshot.last_index}"
+    yield f"log {entries_text(server.log, naming)}"
+    yield f"commitIndex {server.commit_index}"
+
+
+def accusation_form(case: CaseQuestion) -> str:
+    """Return a line for the number of the move, and the offered rules."""
+    rules = (f'<p class="option">☐ &nbsp;{escape(brief_rule(rule))}</p>' for rule in case.rules)
+    return f'<p class="line">Move ______ breaks this rule:</p>{"".join(rules)}'
+
+
+def legal_moves_html(case: CaseQuestion) -> str:
+    """Return the author's words on the moves that look wrong, but are legal."""
+    return "".join(
+        f"<p><i>Move {at + 1} is legal.</i> {escape(without_markup(reason))}</p>"
+        for at, reason in enumerate(case.own_reasons)
+        if reason and at not in case.illegal_moves
+    )
