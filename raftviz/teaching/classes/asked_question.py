@@ -92,8 +92,11 @@ class ClassQuestion:
 
 
 def asked_question(slide: PreparedSlide | None) -> ClassQuestion | None:
-    """Return the open or last answered question of the current step. Without a right answer, return None."""
-    if slide is None or (run := slide.run) is None:
+    """Return the open or last answered question of the current step.
+
+    Without a right answer, return None. A case also gives None, because no server can follow an accusation.
+    """
+    if slide is None or (run := slide.run) is None or run.current.case:
         return None
     step = run.current
     if (question := step.question) is not None:

@@ -76,6 +76,11 @@ _ANY_PICTURE = re.compile(r"!\[|<img\s", re.IGNORECASE)
 _PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
+CASE_NEEDS_LESSON = (
+    "a slide cannot contain a “{case}”; write it in a lesson beside the plan, "
+    "and link to this lesson, as in “[My case](lesson:my-case)”"
+)
+
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
 _MARKUP_IN_LINK = r"[\[\]]|\((?=lesson:)"
 _MARKUP_IN_BOLD = r"\*(?=\*|$)|(?<=\])\(|\((?=lesson:)"
@@ -431,7 +436,9 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
         kind = "question" if directive.name in QUESTIONS else f"“{{{directive.name}}}”"
         if directive.name == FILE:
             continue
-        if kind in seen:
+        if directive.name == "case":
+            yield directive.error(CASE_NEEDS_LESSON)
+        elif kind in seen:
             yield directive.error(
                 f"this part already has a {kind} in line {seen[kind]}; begin another part"
             )

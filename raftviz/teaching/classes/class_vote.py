@@ -5,6 +5,8 @@ import attrs
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
+from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -62,7 +64,7 @@ def wrong_vote(
     most = max(poll.hands)
     votes = (
         WrongVote(question, value, most, poll.all, is_tie=poll.favourite is None)
-        for value, hands in zip(question.choices(servers), poll.hands, strict=False)
+        for value, hands in zip(lettered_choices(question, servers), poll.hands, strict=False)
         if hands == most and not question.is_part_of(value, correct)
     )
     return max(votes, key=_interest, default=None)
@@ -71,6 +73,20 @@ def wrong_vote(
 def _interest(vote: WrongVote) -> tuple[bool, bool]:
     """Rank tied answers by how much their effects can show."""
     return vote.is_playable, bool(vote.decision and vote.decision.is_unsafe(int(vote.value)))
+
+
+def case_vote_text(case: CaseQuestion, poll: Poll) -> str:
+    """Say how many students have found the illegal move, and why a more popular move was legal."""
+    if case.solution is None:
+        return ""
+    if not poll.all and poll.first:
+        poll = poll.first
+    result = poll.words(case.solution.move)
+    if (vote := wrong_vote(case, 0, poll, case.value_of(case.solution))) is None:
+        return result
+    number, reason = case.accusation(vote.value).move + 1, case.why_wrong(vote.value)
+    chose = f"**{counted(vote.hands, 'student')} chose move {number}, which was legal.**"
+    return f"{chose} {without_pointers(reason)}\n\n{result}"
 
 
 def wrong_vote_text(vote: WrongVote, *, has_cluster: bool) -> str:

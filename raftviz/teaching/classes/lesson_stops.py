@@ -10,6 +10,7 @@ from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.classes.case_stops import with_case_stops
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.embedded_files import (
     embedded_lesson,
@@ -96,7 +97,7 @@ def _preparing(slide: Slide, source: LessonSource) -> Generator[None, None, Prep
 def _without_stops(slide: Slide, lesson: Lesson, text: LessonText, steps: range) -> PreparedSlide:
     """Return a slide with a run of its own, which finds its stops when they are needed."""
     run = LessonRun(lesson)
-    coming = named_stops(run, with_slider_stops(_lesson_stops(run, steps)))
+    coming = named_stops(run, with_slider_stops(with_case_stops(_lesson_stops(run, steps))))
     return PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
 
 

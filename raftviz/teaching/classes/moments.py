@@ -36,7 +36,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import QUESTIONS
+from raftviz.teaching.classes.class_plan import CASE_NEEDS_LESSON, QUESTIONS
 from raftviz.teaching.classes.moment_decisions import predicted_decision
 from raftviz.teaching.classes.stop_choices import stop_name
 from raftviz.teaching.classes.story_steps import STEP_NAME
@@ -147,9 +147,7 @@ def reading_moment(
     directives: Sequence[Directive], folder: Path | None
 ) -> Generator[None, None, ShownMoment]:
     """Open the run of a slide in small steps. Raises ScriptError. ``folder`` contains the class plan."""
-    for directive in directives:
-        if directive.name not in (known := ("moment", *QUESTIONS, *RUNS)):
-            raise directive.unknown("directive", directive.name, known)
+    _check_names(directives)
     named = {directive.name: directive for directive in directives}
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
     settings = moment.settings(SETTINGS)
@@ -215,6 +213,14 @@ def reading_moment(
         asks_at_stop,
         _diagram(session, moment, start),
     )
+
+
+def _check_names(directives: Sequence[Directive]) -> None:
+    for directive in directives:
+        if directive.name == "case":
+            raise directive.error(CASE_NEEDS_LESSON)
+        if directive.name not in (known := ("moment", *QUESTIONS, *RUNS)):
+            raise directive.unknown("directive", directive.name, known)
 
 
 def _diagram(session: Session, moment: Directive, start: Cursor) -> MomentDiagram | None:

@@ -23,6 +23,7 @@ from raftviz.teaching.lessons.model.blocks import (
     RunComparison,
     Task,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
@@ -53,12 +54,14 @@ class SlideText:
     """The index of the question beside the picture, among the blocks of the step."""
     explains: bool = False
     """Whether the question shows its facts, or the explanation of its answer."""
+    move: int | None = None
+    """Before the vote on a case: the number of the shown move, or 0 for the harm."""
     tells_events: bool = False
     """Whether the sentence about the last event is beside the picture."""
     is_wide: bool = False
     """Whether the text needs more room than the picture."""
     hides_picture: bool = False
-    """Whether the text needs the whole screen, because its choices are code."""
+    """Whether the text needs the whole screen, for code or for all moves of a case."""
     step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)
     """The progress of the lesson at this stop."""
     frame: "SlideFrame | None" = attrs.field(default=None, repr=False)
@@ -75,7 +78,13 @@ class SlideText:
     @property
     def is_beside(self) -> bool:
         """Whether the text is beside the picture, so that no sentence is below it."""
-        return bool(self.sentence or self.blocks or self.explains or self.tells_events)
+        has_text = self.sentence or self.blocks or self.explains or self.tells_events
+        return bool(has_text) or self.move is not None
+
+    @property
+    def shows_case(self) -> bool:
+        """Whether the text is the harm, a move, the vote or the answer of a case."""
+        return self.move is not None or isinstance(self.asked, CaseQuestion)
 
     @property
     def has_column(self) -> bool:
@@ -149,6 +158,9 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     if stop and stop.state:
         step = stop.state.current
     text = attrs.evolve(_text(slide, stop, step), step=step)
+    if step and step.case:  # The moves need a large picture, so the column stays narrow.
+        is_vote = step.question is not None and text.move is None
+        return attrs.evolve(text, hides_picture=is_vote or any(map(_is_code, text.blocks)))
     return attrs.evolve(text, hides_picture=bool(text.asked and text.asked.about_bug == "code"))
 
 
@@ -166,6 +178,14 @@ def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) ->
     sentence = slide.sentences_at(stop) if stop else ""
     if step is None:
         return SlideText(caption=sentence)
+    if step.case and step.question:
+        if stop is None:  # The teacher has moved the time.
+            at = step.case.move_at(slide.session.count)
+            return SlideText(move=0 if at is None else at + 1)
+        if not step.is_before_vote:
+            return SlideText(sentence=sentence, question=step.block_index, explains=True)
+        blocks = () if sentence or step.slide_stop else tuple(_new_blocks(step, None))
+        return SlideText(sentence=sentence, blocks=blocks, move=step.slide_stop)
     if step.hidden_answer is not None or (stop is None and step.question is not None):
         return SlideText(caption=sentence, question=step.block_index)
     return _text_of_step(slide, stop, step) if stop else SlideText()
@@ -196,7 +216,7 @@ def _is_code(block: Block) -> bool:
 
 
 def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
-    question = text.asked
+    question = None if text.shows_case else text.asked
     if any(map(_is_code, text.blocks)):
         return True
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
@@ -215,7 +235,7 @@ def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
 def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:
     """Return the progress of the stop's step at the previous stop, or None if the step begins here."""
     earlier = [*takewhile(lambda other: other is not stop, slide.stops)]
-    if stop.state and stop.state.current.slider_stop:  # The text stays while only the sliders move.
+    if stop.state and stop.state.current.slide_stop:  # The text stays while only the sliders move.
         place = stop.state.place[:-1]
         earlier = [other for other in earlier if other.state and other.state.place[:-1] != place]
     state = earlier[-1].state if earlier else None

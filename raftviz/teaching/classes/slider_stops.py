@@ -58,7 +58,7 @@ def with_slider_stops(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
             solution = solution_of(task.study, task.line) if task else None
             later = [positions for positions in step.study.prepared[1:] if positions != solution]
             for at, positions in enumerate(later, 1):
-                shown = attrs.evolve(step, slider_positions=positions, slider_stop=at)
+                shown = attrs.evolve(step, slider_positions=positions, slide_stop=at)
                 stops.append(
                     Stop(stop.cursor, stop.state.with_current(shown), name=f"position {at + 1}")
                 )

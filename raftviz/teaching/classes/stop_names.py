@@ -64,7 +64,7 @@ def named_stops(run: LessonRun, groups: Iterable[list[Stop]]) -> Iterator[list[S
                 progress.block_index,
                 stop.state.is_asking,
                 stop.state.revealed,
-                progress.slider_stop,
+                progress.slide_stop,
             )
             group[at] = attrs.evolve(
                 stop,

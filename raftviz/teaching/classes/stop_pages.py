@@ -22,6 +22,7 @@ from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.teaching.lessons.markup.markdown import markdown, without_markup
 from raftviz.teaching.lessons.model.blocks import Block, LessonAction, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.model.paper_text import on_paper, slide_question
 from raftviz.teaching.lessons.model.pointing import (
     NONE,
@@ -229,11 +230,29 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
             yield _answer_page(page, answer.question, value, servers, () if question else texts)
             texts = texts if question else ()
     page = attrs.evolve(page, sides=_unmarked(page.sides))
-    if question is not None:
+    if step.case and question:
+        yield _case_page(page, step, step.case, texts)
+    elif question is not None:
         yield _question_page(page, question, servers, texts)
     elif texts and (is_history or page.has_diagram or not step.step.all(Task)):
         has_run = page.has_diagram or step.step.has_work or step.step.all(LessonAction)
         yield attrs.evolve(page.with_prose(*texts), sides=page.sides if has_run else ())
+
+
+def _case_page(
+    page: StopPage, step: StepProgress, case: CaseQuestion, texts: Sequence[str]
+) -> StopPage:
+    """Return the page with the harm of an open case, with one of its moves, or with the vote."""
+    page = attrs.evolve(page, paragraph_topics=PageTopic.ENTRIES, question_topics=PageTopic.ENTRIES)
+    if not step.is_before_vote:
+        rules = "The rules: " + " · ".join(map(brief_rule, case.rules))
+        moves = tuple(case.numbered_moves.values())
+        return attrs.evolve(page, sides=(), question=_asked(case), choices=moves, because=rules)
+    if not step.slide_stop:
+        return attrs.evolve(page, paragraphs=(step.step.title, *texts), question=_asked(case))
+    move = case.moves[step.slide_stop - 1]
+    messages = "\n".join(f"{line.head}: {line.fields}" for line in move.messages)
+    return attrs.evolve(page, question=f"Move {step.slide_stop}: {move.title}", because=messages)
 
 
 def _question_page(
@@ -269,7 +288,10 @@ def _answer_page(
     page: StopPage, question: Question, value: float, servers: int, texts: Sequence[str]
 ) -> StopPage:
     """Return the page with an answer. If the answer is a set of servers or entries, highlight them."""
-    words = _choices(question, servers).get(value) or answer_words(question, value) or NONE
+    if isinstance(question, CaseQuestion):
+        words = question.verdict
+    else:
+        words = _choices(question, servers).get(value) or answer_words(question, value) or NONE
     right = [
         target
         for at, target in targets_of(question, servers).items()

@@ -58,6 +58,11 @@ class DiagramSwitch(QWidget):
         self.other_ending.setStyleSheet(f"font-size: {font_px}px")
         self._arrange()
 
+    @property
+    def shows_only_first(self) -> bool:
+        """Whether the first diagram is shown, and the second one has no room."""
+        return self.other_run.isVisible() and not self._side
+
     def _show_other_run(self) -> None:
         self._side = 1 - self._side
         self._show_alone(self._side)

@@ -23,6 +23,7 @@ from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.state_view import StateView, StoredEntry
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.system.word_lists import listed
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.questions import Option, Question
 from raftviz.teaching.lessons.model.requirements import requirement_of
 
@@ -232,6 +233,8 @@ def marked_words(question: Question, servers: int, answer: float) -> str:
 
 def lettered_choices(question: Question, servers: int) -> dict[float, str]:
     """Return the answers for a class, by their values. They have letters, unless they name objects in the picture."""
+    if isinstance(question, CaseQuestion):
+        return question.numbered_moves
     choices = question.choices(servers)
     if targets_of(question, servers) or len(choices) > len(ascii_uppercase):
         return choices

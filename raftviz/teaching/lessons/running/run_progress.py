@@ -32,7 +32,7 @@ class LessonState:
             step.block_index,
             len(step.done_tasks),
             len(step.answers),
-            step.slider_stop,
+            step.slide_stop,
         )
 
     @property

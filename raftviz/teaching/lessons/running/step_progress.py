@@ -220,8 +220,8 @@ class StepProgress:
     is_skipped: bool = False
     slider_positions: Positions = ()
     """The positions of the step's sliders. This is empty until they move."""
-    slider_stop: int = 0
-    """How often a slide has moved the sliders to the next prepared positions."""
+    slide_stop: int = 0
+    """How often a slide has moved on at this block: to prepared positions of sliders, or through a case."""
 
     def copy(self) -> "StepProgress":
         """Return an independent copy of the progress."""
@@ -266,6 +266,11 @@ class StepProgress:
     def case(self) -> CaseQuestion | None:
         """The case of the step with its moves, whether it is open or solved, or None."""
         return next((it for it in self.posed.values() if isinstance(it, CaseQuestion)), None)
+
+    @property
+    def is_before_vote(self) -> bool:
+        """Whether a slide shows the harm or a move of the open case, so that the class does not vote yet."""
+        return bool(self.question and self.case and self.slide_stop <= len(self.case.moves))
 
     def tried(self, question: Question) -> list[float]:
         """Return the wrong answers after which this question stayed open, in order."""

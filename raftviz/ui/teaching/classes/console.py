@@ -242,7 +242,7 @@ class Console(QWidget):
 
     def _show_poll(self) -> None:
         run = self._lessons.run
-        takes_votes = self._show.is_visible and not (
+        takes_votes = self._show.awaits_vote and not (
             self._show.wrong_answer.is_active or self._show.detours.current
         )
         question = run.current.question if run and takes_votes else None

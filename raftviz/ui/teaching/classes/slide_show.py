@@ -21,7 +21,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.pointing import SlidePointer
-from raftviz.ui.teaching.classes.wrong_answer import WrongAnswerSlot, playable_vote
+from raftviz.ui.teaching.classes.wrong_answer import WrongAnswerSlot, answered_case, playable_vote
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _LAST = -1
@@ -173,12 +173,18 @@ class SlideShow(QObject):
         """Whether the class waits for a story."""
         return self.wrong_answer.player.is_searching or self.detours.player.is_searching
 
+    @property
+    def awaits_vote(self) -> bool:
+        """Whether the slide has an open question, whose answer comes next."""
+        run = slide.run if (slide := self.visible_slide) else None
+        return bool(run and run.current.question and not run.current.is_before_vote)
+
     def _is_voting(self) -> bool:
         """Return whether the class sees a question that waits for its vote."""
         slide = self.visible_slide
         if slide is None or slide.run is None or slide.session is not self._controller.session:
             return False
-        return self._is_presenting() and slide.run.current.question is not None
+        return self._is_presenting() and self.awaits_vote
 
     @property
     def is_at_start(self) -> bool:
@@ -398,10 +404,20 @@ class SlideShow(QObject):
         if self._is_playing_freely:
             return "stop the playback"
         if self.wrong_answer.is_active:
-            return self.wrong_answer.player.forward_text or "continue the talk"
+            return self.wrong_answer.forward_text or "continue the talk"
         if self._target is None and self.wrong_answer.planned_on(self.visible_slide):
             return "show what the wrong answer causes"
-        return self._next_stop_text
+        return self._case_text or self._next_stop_text
+
+    @property
+    def _case_text(self) -> str:
+        """What ``forward`` does at a stop of a case, or an empty text if it does what it does elsewhere."""
+        slide, stop = self.visible_slide, self.stop
+        step = stop.state.current if stop and stop.state and self._target is None else None
+        if step and step.case and step.is_before_vote:
+            number = step.slide_stop + 1
+            return f"play move {number}" if number <= len(step.case.moves) else "let the class vote"
+        return "show the same moves under Raft" if answered_case(slide) else ""
 
     @property
     def _next_stop_text(self) -> str:
@@ -412,7 +428,7 @@ class SlideShow(QObject):
         if not self.is_only_title and (not self.is_visible or self._is_edited):
             return "return to the slide"
         run = shown.run if shown else None
-        if shown is not None and run is not None and run.current.question is not None:
+        if shown is not None and self.awaits_vote:
             return "follow the class's answer" if playable_vote(shown) else "show what happens"
         if shown is not None and shown.text is not None and run is not None:
             following = shown.stops[self._index + 1 :]
@@ -449,7 +465,7 @@ class SlideShow(QObject):
             self._arrive(self.shown, self._target)
             if not is_unseen:
                 return
-        if self.wrong_answer.player.forward():
+        if self.wrong_answer.forward():
             return
         if self.wrong_answer.is_active:
             self.wrong_answer.close()
@@ -513,8 +529,8 @@ class SlideShow(QObject):
             return
         index = self._index
         self._move(-1)
-        if self._index == index - 1:
-            self._begin_vote(at_end=True)
+        if self._index == index - 1 and not self._begin_vote(at_end=True):
+            self.wrong_answer.begin_comparison(self.visible_slide)
 
     def _move(self, by: int) -> None:
         shown = self.shown

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QListWidget, QWidget
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slides import lesson_slide
 from raftviz.teaching.lessons.model.blocks import PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.ui.base.theme.theme import Theme
@@ -41,7 +42,11 @@ class StepPreview(PageBrowser):
                 yield f"<p><b>Task:</b> {escape(block.sentence)}</p>"
             elif isinstance(block, Question):
                 yield f"<p><b>Question: {escape(block.question)}</b></p>"
-                answers = block.choices(lesson.servers).values()
+                answers = (
+                    map(brief_rule, block.rules)
+                    if isinstance(block, CaseQuestion)
+                    else block.choices(lesson.servers).values()
+                )
                 yield f"<ul>{''.join(f'<li>{escape(answer)}</li>' for answer in answers)}</ul>"
 
 

@@ -12,6 +12,8 @@ from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 from raftviz.teaching.classes.asked_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
+from raftviz.teaching.classes.prepared_slide import PreparedSlide
+from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.teaching.lessons.running.answers import answer_words, belief_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
@@ -20,6 +22,7 @@ from raftviz.ui.stories.story import SideStory
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_decision
 from raftviz.ui.teaching.decisions.played_idea import of_idea
+from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 
 SEARCHING = "raftviz is searching for the effects …"
 
@@ -52,6 +55,14 @@ def following_answer(
     story.run.spoilers.is_slide = True
     outcome = idea.ending if idea else f"“{answer}” is wrong. {asked.solution}"
     return attrs.evolve(story, opening=opening, outcome=outcome)
+
+
+def comparing_case(slide: PreparedSlide, win: ChangedRuleWin) -> StorySearch:
+    """Find both endings of a case. The class has already seen its moves."""
+    story = story_against_raft(slide.session, win)
+    yield
+    story.run.spoilers.is_slide = True
+    return attrs.evolve(story, skips_moves=True)
 
 
 def _numbered(number: int, text: Text) -> Phrase:

@@ -1,20 +1,27 @@
 """Chooses when a talk plays a wrong answer: before the right one if the class has voted for it, or else after it.
 
 The slide waits at its stop meanwhile. So its stops, exports and votes do not depend on these stories.
+After the answer to a case, the same place compares its moves with Raft.
 """
 
 from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QAbstractButton
 
+from raftviz.core.session.milestone_index import moment_after
 from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
 from raftviz.teaching.classes.class_vote import WrongVote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
+from raftviz.teaching.classes.slide_text import slide_text
+from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.classes.vote_stories import SEARCHING, following_answer
+from raftviz.ui.teaching.classes.vote_stories import SEARCHING, comparing_case, following_answer
 from raftviz.ui.teaching.classes.what_if.detours import BACK
+
+SAME_MOVES = "The same moves under Raft"
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:
@@ -28,6 +35,17 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
         return None
     asked = asked_question(slide)
     return asked.playable_vote if asked else None
+
+
+def answered_case(slide: PreparedSlide | None) -> ChangedRuleWin | None:
+    """Return the moves to repeat with Raft's rules, if the slide shows the answer to a case."""
+    if slide is None or slide.run is None or (case := slide.run.current.case) is None:
+        return None
+    stop = slide.current_stop
+    if not (case.solution and stop and slide_text(slide, stop).asked) or slide.run.current.question:
+        return None
+    end = moment_after(slide.session.moment, case.moves[-1].end)
+    return ChangedRuleWin(slide.run.number, case.moves[case.solution.move].first, end)
 
 
 class WrongAnswerSlot(QObject):
@@ -59,6 +77,26 @@ class WrongAnswerSlot(QObject):
         """What replaces the slide's title, or an empty text."""
         return f"{self._title} {SEARCHING}" if self.player.is_searching else self._title
 
+    @property
+    def _unseen_run(self) -> QAbstractButton | None:
+        """If a case has room only for the diagram with the bug, the button that shows Raft's diagram."""
+        view = self.player.endings.view if self.player.endings else None
+        is_due = view and self._title == SAME_MOVES and view.shows_only_first
+        return view.other_run if view and is_due else None
+
+    @property
+    def forward_text(self) -> str:
+        """What ``forward`` does now, or an empty text if it does nothing."""
+        return "show Raft's run" if self._unseen_run else self.player.forward_text
+
+    def forward(self) -> bool:
+        """Go on in the story. At its end, return False."""
+        if (button := self._unseen_run) is None:
+            return self.player.forward()
+        button.click()
+        self.changed.emit()
+        return True
+
     def begin_vote(self, slide: PreparedSlide | None, *, at_end: bool = False) -> bool:
         """Begin if the class has given a wrong answer that servers can follow. Return whether it has."""
         self.close()
@@ -79,6 +117,12 @@ class WrongAnswerSlot(QObject):
         if (asked := self.planned_on(slide)) and (value := asked.worst_answer) is not None:
             self.seen.add(asked.place)
             self._begin(following_answer(asked, value), asked.what_if(value))
+        return self.is_active or self.begin_comparison(slide)
+
+    def begin_comparison(self, slide: PreparedSlide | None) -> bool:
+        """At the answer to a case, show its ending beside Raft's ending. Return whether this has begun."""
+        if slide and (win := answered_case(slide)):
+            self._begin(comparing_case(slide, win), SAME_MOVES)
         return self.is_active
 
     def _begin(

@@ -231,7 +231,7 @@ class StepPage(StepArea):
             frozenset(step.done_tasks),
             self.widgets.open_hints(run),
             len(step.wrong_tries),
-            step.slider_stop,
+            step.slide_stop,
             step.question_departure,
             run.shown_decision is None,
             self._lessons.side_trips.review,

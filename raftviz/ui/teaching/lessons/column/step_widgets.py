@@ -66,6 +66,7 @@ from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_a
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
 from raftviz.ui.teaching.lessons.cards.result_card import result_card, solution_card
+from raftviz.ui.teaching.lessons.column.case_slide import CaseSlide
 from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLines
 from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -121,6 +122,8 @@ class StepWidgets:
         """Return the text of a slide's stop, with its question or its sliders."""
         self.hint = None
         texts = self._slide_texts(run, text)
+        if text.shows_case:
+            return CaseSlide(text, self._lessons, self.theme, is_sample=False).column(texts)
         step, at = run.current if run else None, text.question
         if text.tells_events and not (step and (step.study or (step.question and at is not None))):
             texts.append(_event_label())
@@ -139,6 +142,8 @@ class StepWidgets:
     def slide_sample(self, run: LessonRun | None, text: SlideText, event: str = "") -> SlideColumn:
         """Return a column without controls for any stop. ``event`` is the sentence about its last event."""
         texts, step, question = self._slide_texts(run, text), text.step, text.asked
+        if text.shows_case:
+            return CaseSlide(text, self._lessons, self.theme, is_sample=True).column(texts)
         if text.tells_events and not (step and step.study):
             texts.append(text_label(event or _USUAL_EVENT))
         if run is None or step is None:

@@ -98,7 +98,8 @@ class StepController(QObject):
         self.answering.emit()
         if poll is not None and self.plays_vote():
             return
-        if self._active.text is None:
+        is_vote_on_case = poll and self._run and self._run.is_slide and self._run.current.case
+        if self._active.text is None or is_vote_on_case:
             self.answered_on_slide.emit()
         elif poll is not None and self._run is not None:
             self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))

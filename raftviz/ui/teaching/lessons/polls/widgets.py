@@ -1,9 +1,10 @@
 """The form in which a teacher enters the votes of a class, and the bars with their result."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from math import ceil
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QLabel, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.classes.class_vote import wrong_vote
@@ -38,6 +39,7 @@ class PollForm(QWidget):
         *,
         is_code: bool = False,
         on_slide: bool = False,
+        columns: int = 1,
     ) -> None:
         super().__init__()
         run = lessons.run
@@ -66,6 +68,7 @@ class PollForm(QWidget):
                 value = vote.value if vote else value
             lessons.steps.answer(value, poll)
 
+        rows = []
         for row, answer in enumerate(answers.values()):
             hands = DigitsInput(MOST_HANDS)
             hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
@@ -78,8 +81,9 @@ class PollForm(QWidget):
             before = [_count_label(first, row, answer, _FIRST)] if first else []
             answer_row = AnswerRow(answer, [*before, hands], is_code=is_code)
             set_buddy(answer_row.words, hands)
-            column.addWidget(answer_row)
+            rows.append(answer_row)
             self.hands.append(hands)
+        column.addLayout(_grid(rows, columns))
         # If the form is built again in the middle of a vote, the next number must not replace the first one.
         typed = max((row + 1 for row, hands in enumerate(self.hands) if hands.value()), default=0)
         self.setFocusProxy(self.hands[typed % len(self.hands)])
@@ -106,6 +110,16 @@ class PollForm(QWidget):
         self.again.setHidden(is_quiet or not self._is_first)
         for hands in self.hands:
             set_style_property(hands, "quiet", is_quiet)
+
+
+def _grid(rows: Sequence[AnswerRow], columns: int) -> QGridLayout:
+    """Return a layout that fills one column after the other."""
+    grid, height = QGridLayout(), ceil(len(rows) / columns)
+    grid.setSpacing(_ROW_GAP)
+    for at, row in enumerate(rows):
+        grid.addWidget(row, at % height, at // height)
+        grid.setColumnStretch(at // height, 1)
+    return grid
 
 
 class _Footer(QWidget):
@@ -155,6 +169,7 @@ class PollResult(QWidget):
         is_code: bool = False,
         on_slide: bool = False,
         note: str = "",
+        columns: int = 1,
     ) -> None:
         super().__init__()
         column = column_layout(self, margins=0, spacing=_ROW_GAP)
@@ -166,7 +181,7 @@ class PollResult(QWidget):
             row, is_right = AnswerRow(answer, counts, is_code=is_code), value in right
             row.show_result(theme, shares or [float(is_right)], is_right=is_right)
             self.rows.append(row)
-            column.addWidget(row)
+        column.addLayout(_grid(self.rows, columns))
         note = "first and second vote" if poll.first else note
         if on_slide or note:
             column.addWidget(_Footer(text_label(note, tone="muted", wraps=False)))

@@ -47,6 +47,7 @@ NO_MISTAKE = "So the explanation does not apply, and your answer does not count 
 _WATCH = "Watch the simulation. The correct answer will appear here."
 ONLY_A_GUESS = "You could not know this, so your guess is no mistake."
 SEVERAL_HANDS = "Raise your hand for each right answer."
+VOTE_AGAIN = "Convince your neighbor. Then vote again."
 TRY_AGAIN = "Try another answer."
 STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
 WITHOUT_CHANGE = "This is the result without your change:"
@@ -359,7 +360,7 @@ class PredictCard(QuestionCard):
         )
         if self._lessons.audience.votes_elsewhere or (self.poll and self._slide_text):
             if (run := self._lessons.run) and run.progress.poll.first:
-                return "Convince your neighbor. Then vote again."
+                return VOTE_AGAIN
             return SEVERAL_HANDS if question.kind == "several" else ""
         if self.poll is not None:
             return f"{self.poll.task}{then}"

@@ -1,0 +1,54 @@
+"""Show a case on a slide: its harm, each move, the vote, the illegal move, and what follows the answer."""
+
+from collections.abc import Iterable, Iterator
+
+import attrs
+
+from raftviz.core.session.undo import Cursor
+from raftviz.teaching.classes.prepared_slide import Stop
+from raftviz.teaching.lessons.model.blocks import Bugfix, Prose
+from raftviz.teaching.lessons.model.cases import CaseMove, CaseQuestion
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+
+
+def with_case_stops(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
+    """Replace the two stops of each case, which are its question and its answer."""
+    for group in groups:
+        stop = group[-1]
+        assert stop.state is not None
+        step = stop.state.current
+        if step.case is None:
+            yield group
+        else:
+            stops = _stops_of_question if step.question else _stops_of_answer
+            yield [*group[:-1], *stops(stop, step, step.case)]
+
+
+def _stops_of_question(stop: Stop, step: StepProgress, case: CaseQuestion) -> Iterator[Stop]:
+    yield attrs.evolve(stop, name="harm")
+    for number, move in enumerate(case.moves, 1):
+        yield _changed(stop, attrs.evolve(step, slide_stop=number), f"move {number}", move)
+    yield _changed(stop, attrs.evolve(step, slide_stop=len(case.moves) + 1), "question")
+
+
+def _stops_of_answer(stop: Stop, step: StepProgress, case: CaseQuestion) -> Iterator[Stop]:
+    step, at = attrs.evolve(step, slide_stop=0), max(step.answers)
+    move = case.moves[case.solution.move] if case.solution else None
+    blocks = step.step.blocks
+    if any(isinstance(block, Prose | Bugfix) for block in blocks[at + 1 :]):
+        shortened = attrs.evolve(step.step, blocks=blocks[: at + 1])
+        yield _changed(stop, attrs.evolve(step, step=shortened, block_index=at), "answer", move)
+        yield _changed(stop, step, "done", move)
+    else:
+        yield _changed(stop, step, "answer", move)
+
+
+def _changed(stop: Stop, step: StepProgress, name: str, move: CaseMove | None = None) -> Stop:
+    """Return a stop with this progress, at the end of a move or else at the position of ``stop``."""
+    assert stop.state is not None
+    branch = stop.cursor.branch
+    is_earlier = move is not None and move.end < stop.cursor.count
+    cursor = (
+        Cursor(branch, move.end, branch.time_at(move.end)) if move and is_earlier else stop.cursor
+    )
+    return Stop(cursor, stop.state.with_current(step), name=name)
