@@ -58,7 +58,7 @@ def _facts(host: Host, naming: Naming) -> Iterator[str]:
     vote = f"voted {naming.name(server.voted_for)}" if server.voted_for else "no vote"
     yield f"term {server.current_term} ({vote})"  # The same vote can be new in another term.
     if server.snapshot:
-        yield f"snapshot up to #{server.snapshot.last_index}"
+        yield f"snapshot up to #{server.snapshot.last_included_index}"
     yield f"log {entries_text(server.log, naming)}"
     yield f"commitIndex {server.commit_index}"
 
