@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.model.questions import Option, Question
 
 _BRIEF_RULES: Mapping[str, str] = {
     "vote-once": "Vote only once in a term",
+    "voted-for": "Keep the vote until the term changes",
     "up-to-date": "Vote only for an up-to-date log",
     "count-votes": "Count each voter only once",
     "win": "Win only with a majority of votes",
@@ -27,11 +28,11 @@ _BRIEF_RULES: Mapping[str, str] = {
     "refuse-old-leader": "Reject leaders of earlier terms",
     "entries-match": "Accept only after a matching entry",
     "replace-entries": "Delete only from a conflict on",
-    "follower-commits": "Commit only what the leader has checked",
+    "follower-commits": "Commit only entries known to match",
     "take-command": "Give a new entry the current term",
     "count-copies": "Count only what a follower confirms",
     "commit": "Commit only with a majority of copies",
-    "own-term-only": "Count copies only in the own term",
+    "own-term-only": "Commit an old entry only with a new one",
     "persist-first": "Save before you respond",
     "restart": "Restart with the saved term, vote and log",
     "answer-committed": "Give a result only after the commit",
