@@ -21,7 +21,14 @@ from raftviz.teaching.classes.page_topics import PageTopic
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.teaching.lessons.markup.markdown import markdown, without_markup
-from raftviz.teaching.lessons.model.blocks import Block, LessonAction, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.blocks import (
+    Block,
+    Bugfix,
+    LessonAction,
+    PlayedAction,
+    Prose,
+    Task,
+)
 from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.model.paper_text import on_paper, slide_question
 from raftviz.teaching.lessons.model.pointing import (
@@ -224,6 +231,8 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
     """Yield the pages with the answers, texts and question that follow the first ``told`` blocks."""
     blocks, question = step.step.blocks[told : step.block_index], step.question
     texts = _paragraphs(blocks)
+    for fix in (block for block in blocks if step.case and isinstance(block, Bugfix)):
+        texts += (f"✗ With the bug:\n{fix.bug}", f"✓ Correct:\n{fix.correct}")
     is_history = any(isinstance(block, PlayedAction) for block in blocks)
     for at, answer in step.answers.items():
         if at >= told and answer.is_revealed and (value := answer.correct.value) is not None:
@@ -246,10 +255,10 @@ def _case_page(
     page = attrs.evolve(page, paragraph_topics=PageTopic.ENTRIES, question_topics=PageTopic.ENTRIES)
     if not step.is_before_vote:
         rules = "The rules: " + " · ".join(map(brief_rule, case.rules))
-        moves = tuple(case.numbered_moves.values())
-        return attrs.evolve(page, sides=(), question=_asked(case), choices=moves, because=rules)
+        text = "\n".join((*case.numbered_moves.values(), "", rules))
+        return attrs.evolve(page, sides=(), question=_asked(case), because=text)
     if not step.slide_stop:
-        return attrs.evolve(page, paragraphs=(step.step.title, *texts), question=_asked(case))
+        return attrs.evolve(page, paragraphs=tuple(texts), question=_asked(case))
     move = case.moves[step.slide_stop - 1]
     messages = "\n".join(f"{line.head}: {line.fields}" for line in move.messages)
     return attrs.evolve(page, question=f"Move {step.slide_stop}: {move.title}", because=messages)

@@ -12,11 +12,11 @@ from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.running.case_words import entries_text
 from raftviz.ui.base.widgets.line_breaks import unbroken
 
+_CELL = 'valign="top" align="left" style="font-size: 12px; border-bottom: 1px solid #b0b6c0"'
 _HEAD = (
-    '<table width="100%" border="1" cellspacing="0" cellpadding="3" '
-    'style="border-collapse: collapse; border-color: #b0b6c0; font-size: 12px">'
-    '<thead><tr><th width="62%" align="left">Move, and its messages</th>'
-    '<th align="left">What is new after the move</th></tr></thead>'
+    '<table width="100%" cellspacing="0" cellpadding="3" style="border-collapse: collapse"><thead><tr>'
+    f'<th width="62%" {_CELL}>Moves and their messages</th><th {_CELL}>What the move changes</th>'
+    "</tr></thead>"
 )
 
 
@@ -34,7 +34,7 @@ def moves_html(case: CaseQuestion, end: Moment) -> str:
 def _row(title: str, messages: list[str], changes: list[str]) -> str:
     left = "<br>".join([f"<b>{escape(title)}</b>", *(escape(unbroken(text)) for text in messages)])
     right = "<br>".join(escape(unbroken(text)) for text in changes) or "nothing"
-    return f'<tr><td valign="top">{left}</td><td valign="top">{right}</td></tr>'
+    return f"<tr><td {_CELL}>{left}</td><td {_CELL}>{right}</td></tr>"
 
 
 def _changes(end: Moment, first: int | None, last: int) -> list[str]:
