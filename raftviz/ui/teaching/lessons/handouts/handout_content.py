@@ -216,7 +216,8 @@ class _Composer:
         public = _for_students(lesson, step, numbers)
         # The title of a step can be the answer to its own question.
         sheet = title if public and not has_asked and not step.predictions else ""
-        sheet = title if step.case else sheet  # But the title of a case names its harm.
+        if step.case and not self._omits:  # But the title of a case names its harm.
+            sheet = title
         needs_picture = True
         for block in step.blocks:
             part = solved.get(block.line)
