@@ -295,10 +295,18 @@ def _slide_starts(lines: Sequence[str], first: int) -> Iterator[int]:
             )
             raise ScriptError(message, at + 1, 1)
         elif line.startswith("-") or (line.strip() and margin is None):
-            message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
-            if unit := _OTHER_UNIT.match(line):
-                message += f" Write “min” or “points” instead of “{unit[1]}”."
-            raise ScriptError(message, at + 1, 1)
+            raise ScriptError(_why_no_slide(line, lines[first:at]), at + 1, 1)
+
+
+def _why_no_slide(line: str, earlier: Sequence[str]) -> str:
+    """Return the error message for a line that stands in the place of a slide."""
+    fence = next((text.strip() for text in reversed(earlier) if "```" in text), "")
+    if fence.startswith("```{case}"):  # A case that is copied from a lesson is not indented.
+        return CASE_NEEDS_LESSON
+    message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
+    if unit := _OTHER_UNIT.match(line):
+        message += f" Write “min” or “points” instead of “{unit[1]}”."
+    return message
 
 
 def _indent(line: str) -> int:
