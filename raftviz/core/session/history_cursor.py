@@ -215,6 +215,12 @@ class HistoryCursor(BranchSimulator):
         found = self.checker.violations_at(self.branch, self.count)
         return [] if found and self.spoilers.secrecy.hides_harm else found
 
+    @property
+    def staged_violations(self) -> list[Violation]:
+        """The violations whose harm the stage shows. Unlike the panels, it shows those at the end of a case."""
+        found = self.checker.violations_at(self.branch, self.count)
+        return [] if found and self.spoilers.secrecy.hides_harm_on_stage(self.count) else found
+
     def is_violation(self, number: int) -> bool:
         """Return whether the event with the index ``number`` has violated a property."""
         violations = self.checker.violations and self.checker.violations_at(self.branch, number + 1)

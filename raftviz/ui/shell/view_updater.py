@@ -28,6 +28,7 @@ class ViewUpdater(QObject):
         self._shown_count = 0
         self._hides_names = False
         self._violations: list[Violation] = []
+        self._staged_violations: list[Violation] = []
         controller.session_changed.connect(self.show_session)
         controller.state_changed.connect(self._show_state)
         controller.time_advanced.connect(self._show_time)
@@ -102,7 +103,6 @@ class ViewUpdater(QObject):
         hides_names = secrecy.precedes_terms or moment.staging.is_slide
         if (violations, hides_names) != (self._violations, self._hides_names):
             self._violations, self._hides_names = violations, hides_names
-            window.stage.set_violations(violations)
             window.timeline.set_violations(
                 [
                     (v.time_us, sorted(v.servers), moment.property_name(v.property.title))
@@ -110,6 +110,9 @@ class ViewUpdater(QObject):
                     if not v.is_difference
                 ]
             )
+        if (staged := session.staged_violations) != self._staged_violations:
+            self._staged_violations = staged
+            window.stage.set_violations(staged)
         window.timeline.set_bookmarks(session.known_bookmarks)
         window.timeline.show_moment(moment)
         self._shown_count = moment.count

@@ -179,6 +179,11 @@ class Secrecy:
         return "votes" in self.details and self.phase < _DECIDING
 
     @property
+    def shows_vote_reasons(self) -> bool:
+        """Whether a card says why its server votes as it does. In a case, students judge the votes."""
+        return self.shows_terms and self.case_end == NEVER
+
+    @property
     def shows_votes(self) -> bool:
         """Whether each card shows the vote that its server has. A deciding server needs its own."""
         is_allowed = self.withheld.isdisjoint(_TOLD_BY_VOTES) or self.phase is _DECIDING

@@ -29,6 +29,8 @@ class ChangedRuleWin:
     """The drawn bug that the student had to find."""
     hides_rule: bool = False
     """Whether a later question can still ask for the rule that this bug breaks."""
+    illegal_move: int = 0
+    """If the moves are those of a case, the number of the illegal one, with which the repetition begins."""
 
 
 def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
@@ -38,6 +40,19 @@ def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
         return None
     wins = (win for _, win in _wins(run, number) if win.end.network.all_variants)
     return None if _keeps_secret(run) else next(wins, None)
+
+
+def solved_case(run: LessonRun) -> ChangedRuleWin | None:
+    """Return the run of the current step's case, once the student knows its illegal move."""
+    step = run.current
+    case, answer = step.case, step.closing_answer
+    if case is None or answer is None or (solution := case.solution) is None:
+        return None
+    end = Moment(
+        run.session.history, answer.branch, answer.count, answer.branch.time_at(answer.count)
+    )
+    first = case.moves[solution.move].first
+    return ChangedRuleWin(run.number, first, end, illegal_move=solution.move + 1)
 
 
 def compared_win(run: LessonRun, block: int) -> ChangedRuleWin | None:

@@ -236,7 +236,7 @@ class AssumptionGuard:
             if isinstance(posed, DecisionQuestion) and posed.decision is None:
                 sentence = f"The question is about a cluster in which the {message_words(posed.message)} comes."
                 step.question_departure = Departure(sentence, is_inherited=True)
-            elif posed and self._has_acted(first):
+            elif isinstance(posed, DecisionQuestion) and self._has_acted(first):
                 step.question_departure = Departure(ACTED_BEFORE_DECISION)
         return step.question_departure != before
 

@@ -62,7 +62,7 @@ def _lacks_words(run: LessonRun) -> bool:
     This is so while the student plays or has paused the run, and after a move that no text answers.
     """
     session, step = run.session, run.current
-    if step.study or run.secrecy.hides_cluster:
+    if step.study or step.case or run.secrecy.hides_cluster:
         return False
     if session.playback.playing:
         is_unfinished = session.is_on_whiteboard and not rests(session.moment)
@@ -112,7 +112,7 @@ def _open_names(run: LessonRun) -> Iterator[str]:
 def needs_play_bar(run: LessonRun) -> bool:
     """Return whether the step has events to watch again, a clock that may run, or a task with a tool."""
     session, step = run.session, run.current
-    if run.secrecy.hides_cluster or step.study or step.step.shows_only_clients:
+    if run.secrecy.hides_cluster or step.study or step.case or step.step.shows_only_clients:
         return False
     start, present = step.student_start, run.reveals.present
     has_events = present.branch is not start.branch or present.count != start.count

@@ -131,7 +131,7 @@ def secrecy_of(
     if questions:
         secrecy = without_answers(secrecy, questions.values())
     if is_case:
-        return secrecy.of_case(progress.position.count)
+        secrecy = secrecy.of_case(progress.position.count)
     if is_reached:
         return secrecy.known_until(progress.position.count, int(progress.position.time_us))
     return secrecy

@@ -67,6 +67,8 @@ class QuestionRunner:
             moves = step.log.plus("answer", asked_at, asked_at, value).moves
             step.wrong_tries += (WrongTry(step.answers.pop(step.block_index), moves),)
             return None
+        if step.case and (solution := step.case.solution):
+            made.explained_at = step.position_after(solution.move)
         actions = self._actions_after_question()
         for at, action in actions.items():
             step.early_blocks.add(at)

@@ -175,6 +175,8 @@ class LessonRun:
             return "the picture shows an earlier passage, so click “Return” first"
         if step.action_to_play or self.reveals.plays_action:
             return "the lesson plays its own action first"
+        if step.case:
+            return "the run of a case is finished"
         if step.question and not step.question.about_bug:
             return "the lesson waits for your answer"
         if self.passages.waits:

@@ -267,6 +267,18 @@ class StepProgress:
         """The case of the step with its moves, whether it is open or solved, or None."""
         return next((it for it in self.posed.values() if isinstance(it, CaseQuestion)), None)
 
+    def position_after(self, move: int) -> Cursor:
+        """Return the position after the move with this index in the step's case."""
+        assert self.case is not None
+        branch, count = self.position.branch, self.case.moves[move].end
+        is_last = count == self.position.count
+        return self.position if is_last else Cursor(branch, count, float(branch[count].time_us))
+
+    def shown_move(self, shown: Cursor) -> int | None:
+        """Return the index of the case's move to which a position belongs, or None."""
+        is_in_run = shared_events(self.position, shown.branch) >= shown.count
+        return self.case.move_at(shown.count) if self.case and is_in_run else None
+
     def tried(self, question: Question) -> list[float]:
         """Return the wrong answers after which this question stayed open, in order."""
         return [

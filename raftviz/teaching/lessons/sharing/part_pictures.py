@@ -90,5 +90,5 @@ def _picture(
 ) -> PictureSide:
     point = point_at(moment, session.milestones, context, caption)
     violations = session.checker.violations_at(moment.branch, moment.count)
-    shown = () if moment.secrecy.hides_harm else violations
+    shown = () if moment.secrecy.hides_harm_on_stage(moment.count) else violations
     return PictureSide(moment, shown, point.phrase, point.headline.is_violation, point.subject)

@@ -163,6 +163,9 @@ QSlider#setting[switch="true"] { min-width: 42px; max-width: 42px; }
 QSlider#setting[switch="true"]::groove { height: 20px; border-radius: 10px; }
 QSlider#setting[switch="true"]::handle { margin: 0; }
 QSlider#setting::handle:focus { border-color: $text; }
+QTreeView#case-moves { border: 2px solid transparent; }
+QTreeView#case-moves:focus { border-color: $accent; }
+QTreeView#case-moves::item { padding: 2px 4px; }
 QRadioButton { color: $text; spacing: 8px; padding: 2px; border: 1px solid transparent;
     border-radius: 6px; }
 QRadioButton:focus { border-color: $accent; }

@@ -20,6 +20,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import WAITING_US
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.blocks import PlayedAction, Solution
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.main_window import MainWindow
@@ -224,6 +225,9 @@ class WindowStudent:
 
     def _wrong_answers(self, question: Question, right: float) -> list[float]:
         choices = sorted(question.choices(self._run.lesson.servers)) or [right + 1]
+        if isinstance(question, CaseQuestion):  # One wrong rule for each move stands for all.
+            rule = question.accusation(right).rule
+            choices = choices[int(rule == 0) :: len(question.rules)]
         return [answer for answer in choices if not question.accepts(answer, right)]
 
     def _watching(self, review: StoryPlayer) -> Iterator[str]:

@@ -15,6 +15,7 @@ from raftviz.system.wide_text import is_wide
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.blocks import Block, Bugfix, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -36,6 +37,9 @@ _CARD, _BUTTON, _TASK_MARK = (30, 38), (30, 16), (30, 20)
 """The width and the height in pixels around the contents of a card and a button, and of a task's mark."""
 
 _PICTURE_HEIGHT, _BUTTONS_HEIGHT = 200, 32
+_CASE_HEIGHT = 400
+"""The height in pixels of a case's card with about ten moves in view."""
+
 _CODE_LETTER = 0.61
 """The width of a letter of code, as a fraction of the font size."""
 
@@ -89,6 +93,8 @@ def opening_height(lesson: Lesson, step: LessonStep) -> int:
                 return height + _tasks_height((block,), width)
             case Task():
                 return height + _tasks_height(step.blocks[at:], width)
+            case CaseQuestion():  # Its list scrolls by itself.
+                return height + _CASE_HEIGHT
             case DecisionQuestion():
                 return height + _decision_height(block, width)
             case Question():

@@ -120,7 +120,7 @@ class LessonView(QObject):
             panel.join((self.bar.course, self.bar.tools), window.play_bar.first_tool)
         is_known = step_needs.has_mentioned_bugs(lesson, run.number)
         is_secret = not is_known and is_bug_hunt(lesson, run.steps)
-        window.stage.set_bug_badge(shown=not (is_secret or lesson.wrong_rule))
+        window.stage.set_bug_badge(shown=not (is_secret or lesson.wrong_rule or step.case))
 
     def _omit_branch(self) -> None:
         if self.is_shown:

@@ -24,10 +24,12 @@ _ROOMY_HEIGHT = 21
 """If the drawer is lower than this number of text sizes, the text shrinks."""
 
 
-def moves_scope(end: Moment, violations: Sequence[Violation], most: int) -> DiagramScope:
-    """Return the scope of the last ``most`` moves, with the numbers that they have in *History*."""
+def moves_scope(
+    end: Moment, violations: Sequence[Violation], most: int, first: int = 0
+) -> DiagramScope:
+    """Return the scope of the last ``most`` moves. Their numbers count from the event ``first`` on."""
     moves = (move for move in moves_until(end) if not isinstance(move.act, Whiteboard))
-    starts = sorted(move.first for move in moves)
+    starts = sorted(move.first for move in moves if move.first >= first)
     if not starts:
         return DiagramScope(end, end.count)
     # A story omits the messages after two leaders in one term, but here each move needs its arrows.
@@ -41,12 +43,17 @@ def moves_scope(end: Moment, violations: Sequence[Violation], most: int) -> Diag
 
 
 def fitting_moves(
-    end: Moment, violations: Sequence[Violation], width: float, height: float, sizes: DiagramSizes
+    end: Moment,
+    violations: Sequence[Violation],
+    width: float,
+    height: float,
+    sizes: DiagramSizes,
+    first: int = 0,
 ) -> DiagramScope:
     """Return as many of the last moves as fit with their arrows, and at least one."""
 
     def is_too_many(count: int) -> bool:
-        draft = DiagramDraft(moves_scope(end, violations, count))
+        draft = DiagramDraft(moves_scope(end, violations, count, first))
         wanted = {arrow for _, exchange in draft.wishes for arrow in exchange}
         (whole,) = select([draft])
         if not wanted.issubset(whole.arrows):
@@ -54,8 +61,8 @@ def fitting_moves(
         panels = lay_out([draft], width, height, sizes).panels
         return [panel.places.diagram for panel in panels] != [whole]
 
-    counts = range(2, len(moves_scope(end, (), _MOST_MOVES).numbers) + 1)
-    return moves_scope(end, violations, 1 + bisect_left(counts, 1, key=is_too_many))
+    counts = range(2, len(moves_scope(end, (), _MOST_MOVES, first).numbers) + 1)
+    return moves_scope(end, violations, 1 + bisect_left(counts, 1, key=is_too_many), first)
 
 
 class MovesView(DiagramView):
@@ -66,6 +73,8 @@ class MovesView(DiagramView):
         self._shown: tuple[Moment, list[Violation]] | None = None
         self._fitted_for: object = None
         self.empty_text = NO_MOVES
+        self.first = 0
+        """The event at which the first shown move can begin."""
 
     def show_session(self, session: Session) -> None:
         """Show the moves of a session that is on the whiteboard."""
@@ -89,7 +98,7 @@ class MovesView(DiagramView):
         if self._shown and self._fitted_for != (self._shown, room):
             self._fitted_for = self._shown, room
             end, violations = self._shown
-            self.show_scopes([fitting_moves(end, violations, *room)])
+            self.show_scopes([fitting_moves(end, violations, *room, self.first)])
         return super().sheet
 
     @property

@@ -71,6 +71,6 @@ class ConsoleStage(QWidget):
     def _show_state(self) -> None:
         controller = self._context.controller
         session = controller.session
-        self.stage.set_violations(session.violations)
+        self.stage.set_violations(session.staged_violations)
         self.stage.set_selected(controller.selected)
         self._show_time()

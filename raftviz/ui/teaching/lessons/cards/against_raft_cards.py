@@ -51,7 +51,7 @@ def against_raft_button(
     run: LessonRun, win: ChangedRuleWin, lessons: LessonController, *, is_primary: bool
 ) -> WrappingButton:
     """Return the button that plays a win against Raft's rules."""
-    whose = "these" if run.steps[win.number].is_solved_by_lesson else "my"
+    whose = "these" if win.illegal_move or run.steps[win.number].is_solved_by_lesson else "my"
     button = WrappingButton(f"Play {whose} moves against Raft")
     button.setObjectName(AGAINST_RAFT)
     button.clicked.connect(partial(lessons.side_trips.play_against_raft, win))

@@ -38,6 +38,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import open_steps
 
 if TYPE_CHECKING:
+    from raftviz.ui.teaching.lessons.column.case_details import CaseDetails
     from raftviz.ui.teaching.lessons.column.step_operations import StepOperations
     from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 
@@ -62,6 +63,7 @@ class LessonPanel(View):
         self._context, self._stage_parts = context, context.stage_parts
         self.sliders: StepSliders | None = None
         self.operations: StepOperations | None = None
+        self.case_details: CaseDetails | None = None
         self._links: tuple[QWidget, ...] = ()
         self._tool: Callable[[], QWidget | None] = lambda: None
         self.all_lessons = link_button(lessons.up_text, lessons.go_up)
@@ -381,6 +383,7 @@ class LessonPanel(View):
         run = self._shown_run = self.lessons.run
         self._show_sliders(run)
         self._show_operations(run)
+        self._show_case(run)
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
         is_slide = self.lessons.audience.slide_text is not None
         is_bare = is_slide or self.lessons.source is None or self.lessons.audience.votes_elsewhere
@@ -436,6 +439,14 @@ class LessonPanel(View):
             self.operations = StepOperations(self._context)
         if self.operations is not None:
             self.operations.follow(self._theme)
+
+    def _show_case(self, run: LessonRun | None) -> None:
+        if self.case_details is None and run is not None and run.current.case:
+            from raftviz.ui.teaching.lessons.column.case_details import CaseDetails  # noqa: PLC0415 - slow to import
+
+            self.case_details = CaseDetails(self._context)
+        if self.case_details is not None:
+            self.case_details.follow(self._theme)
 
     def _show_sliders(self, run: LessonRun | None) -> None:
         if self.sliders is not None and not self.sliders.is_current:

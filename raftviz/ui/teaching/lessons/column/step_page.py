@@ -1,7 +1,7 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
 from PySide6.QtCore import QCoreApplication, QEvent, Qt, QTimer
-from PySide6.QtGui import QFocusEvent
+from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
 
@@ -35,6 +35,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from raftviz.ui.teaching.lessons.questions.case_card import CaseCard
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
@@ -143,6 +144,8 @@ class StepPage(StepArea):
     def _fit_moves(self) -> None:
         if moves := self._moves:
             moves.fit(self.room_for(moves).height())
+        if case := self.findChild(CaseCard):
+            case.fit(self.room_for(case))
 
     def _keep_newest_move(self) -> None:
         """The sentence about a move takes room from this page. A hint or a result matters more than the list."""
@@ -317,6 +320,15 @@ class StepPage(StepArea):
             if form.isEnabled():
                 self.ensureWidgetVisible(form)
                 form.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """In a case, the arrow keys select a move instead of scrolling the page."""
+        case = self.findChild(CaseCard)
+        if case and event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
+            case.moves.keyPressEvent(event)
+        else:
+            super().keyPressEvent(event)
 
     @guarded
     def focusInEvent(self, event: QFocusEvent) -> None:

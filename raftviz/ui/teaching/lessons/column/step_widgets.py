@@ -18,6 +18,7 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
     WritingTask,
 )
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.passages import is_narration, is_work
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import Question
@@ -71,6 +72,7 @@ from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
+from raftviz.ui.teaching.lessons.questions.case_card import CaseCard
 from raftviz.ui.teaching.lessons.questions.decide_card import MistakeCard, decide_card
 from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
 from raftviz.ui.teaching.lessons.questions.question_card import (
@@ -208,6 +210,8 @@ class StepWidgets:
         return [*widgets, *lines] if step.study else [*lines, *widgets]
 
     def _lines(self, folding: Folding, run: LessonRun) -> Iterator[QWidget]:
+        if run.current.case:  # The list of moves needs the room.
+            return
         blocks, rule = run.current.step.blocks, run.lesson.wrong_rule
         earlier = [
             text
@@ -245,7 +249,10 @@ class StepWidgets:
         if player := self._lessons.side_trips.against_raft:
             self.hint = None
             card = AgainstRaftCard(player, self._lessons)
-            return [card, _event_label()] if self._lessons.audience.slide_text else [card]
+            if self._lessons.audience.slide_text:
+                return [card, _event_label()]
+            fixes = run.current.step.all(Bugfix) if run.current.case else ()
+            return [card, *(CodeComparison(fix, self.theme) for fix in fixes)]
         if player := self._lessons.side_trips.solution:
             self.hint = None
             return [solution_card(player, self._lessons)]
@@ -333,6 +340,8 @@ class StepWidgets:
                 yield WritingCard(block, self.theme, self._lessons)
             case RunComparison() if win := compared_win(run, at):
                 yield against_raft_button(run, win, self._lessons, is_primary=True)
+            case CaseQuestion() if not self._lessons.audience.slide_text:
+                yield CaseCard(run, self._lessons, self._controller, self.theme)
             case Question() if own := decide_card(
                 at, run, self._lessons, self._controller, self.theme
             ):

@@ -63,7 +63,9 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     # The card lists no sentences, so the columns of the diagram have no numbers.
     changed = ContinuationSession(home.checker, [*map(_cursor, made)], [""] * len(moves), secrecy)
     opening = "The servers now follow Raft's rules, and the same moves are made."
-    if moves[0].before.changed.count < win.prepared:
+    if win.illegal_move:
+        opening += f" We begin with move {win.illegal_move}."
+    elif moves[0].before.changed.count < win.prepared:
         opening += " We begin before your task, because the changed rule acted earlier."
     return SideStory(
         raft,

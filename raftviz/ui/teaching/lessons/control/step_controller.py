@@ -113,7 +113,8 @@ class StepController(QObject):
         if not (run.is_slide or run.questions.check_verdict()):
             self._active.update()
             return
-        has_one_try = run.is_slide or run.lesson.is_test or self.follows_page()
+        case = run.current.case
+        has_one_try = run.is_slide or run.lesson.is_test or (self.follows_page() and not case)
         answer = run.questions.answer(value, poll, may_retry=not has_one_try)
         given = answer or run.current.wrong_tries[-1].answer
         if _plays_mistake(run, given):
@@ -122,6 +123,9 @@ class StepController(QObject):
             self._side_trips.play_mistake(given)
         elif answer is not None:
             self._reveal(run, answer)
+        elif case:
+            self.show_move(case.accusation(value).move)
+            self._active.update()
         elif not self._side_trips.play_idea(given):
             self._active.update()
             self._controller.refresh()
@@ -152,6 +156,8 @@ class StepController(QObject):
         run = self._run
         if run is None or (question := run.current.question) is None or not self.follows_page():
             return
+        if run.current.case:  # Students try again until they find the move.
+            return
         is_busy = run.is_demonstrating or run.reveals.plays_action or run.current.question_departure
         value = (
             None
@@ -160,6 +166,12 @@ class StepController(QObject):
         )
         if value is not None:
             self._answer(value, None)
+
+    def show_move(self, move: int) -> None:
+        """Show the position after the move with this index in the step's case."""
+        if self._run is not None:
+            at = self._run.current.position_after(move)
+            self._controller.go(at.branch, at.count, at.time_us)
 
     def watch_again(self, answer: "Answer") -> None:
         """Play from a question to the event that decides its answer. The progress does not change."""
