@@ -272,6 +272,18 @@ class StepProgress:
         """Whether a slide shows the harm or a move of the open case, so that the class does not vote yet."""
         return bool(self.question and self.case and self.slide_stop <= len(self.case.moves))
 
+    def position_after(self, move: int) -> Cursor:
+        """Return the position after the move with this index in the step's case."""
+        assert self.case is not None
+        branch, count = self.position.branch, self.case.moves[move].end
+        is_last = count == self.position.count
+        return self.position if is_last else Cursor(branch, count, float(branch[count].time_us))
+
+    def shown_move(self, shown: Cursor) -> int | None:
+        """Return the index of the case's move to which a position belongs, or None."""
+        is_in_run = shared_events(self.position, shown.branch) >= shown.count
+        return self.case.move_at(shown.count) if self.case and is_in_run else None
+
     def tried(self, question: Question) -> list[float]:
         """Return the wrong answers after which this question stayed open, in order."""
         return [
