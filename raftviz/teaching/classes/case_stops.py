@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.session.undo import Cursor
 from raftviz.teaching.classes.prepared_slide import Stop
 from raftviz.teaching.lessons.model.blocks import Bugfix, Prose
-from raftviz.teaching.lessons.model.cases import CaseMove, CaseQuestion
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 
@@ -26,29 +26,24 @@ def with_case_stops(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
 
 def _stops_of_question(stop: Stop, step: StepProgress, case: CaseQuestion) -> Iterator[Stop]:
     yield attrs.evolve(stop, name="harm")
-    for number, move in enumerate(case.moves, 1):
-        yield _changed(stop, attrs.evolve(step, slide_stop=number), f"move {number}", move)
-    yield _changed(stop, attrs.evolve(step, slide_stop=len(case.moves) + 1), "question")
+    for number in range(1, len(case.moves) + 1):
+        shown = attrs.evolve(step, slide_stop=number)
+        yield _changed(stop, shown, f"move {number}", step.position_after(number - 1))
+    vote = attrs.evolve(step, slide_stop=len(case.moves) + 1)
+    yield _changed(stop, vote, "question", stop.cursor)
 
 
 def _stops_of_answer(stop: Stop, step: StepProgress, case: CaseQuestion) -> Iterator[Stop]:
-    step, at = attrs.evolve(step, slide_stop=0), max(step.answers)
-    move = case.moves[case.solution.move] if case.solution else None
-    blocks = step.step.blocks
+    step, at, blocks = attrs.evolve(step, slide_stop=0), max(step.answers), step.step.blocks
+    cursor = step.position_after(case.solution.move) if case.solution else stop.cursor
     if any(isinstance(block, Prose | Bugfix) for block in blocks[at + 1 :]):
         shortened = attrs.evolve(step.step, blocks=blocks[: at + 1])
-        yield _changed(stop, attrs.evolve(step, step=shortened, block_index=at), "answer", move)
-        yield _changed(stop, step, "done", move)
+        yield _changed(stop, attrs.evolve(step, step=shortened, block_index=at), "answer", cursor)
+        yield _changed(stop, step, "done", cursor)
     else:
-        yield _changed(stop, step, "answer", move)
+        yield _changed(stop, step, "answer", cursor)
 
 
-def _changed(stop: Stop, step: StepProgress, name: str, move: CaseMove | None = None) -> Stop:
-    """Return a stop with this progress, at the end of a move or else at the position of ``stop``."""
+def _changed(stop: Stop, step: StepProgress, name: str, cursor: Cursor) -> Stop:
     assert stop.state is not None
-    branch = stop.cursor.branch
-    is_earlier = move is not None and move.end < stop.cursor.count
-    cursor = (
-        Cursor(branch, move.end, branch.time_at(move.end)) if move and is_earlier else stop.cursor
-    )
     return Stop(cursor, stop.state.with_current(step), name=name)

@@ -444,9 +444,7 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
         kind = "question" if directive.name in QUESTIONS else f"“{{{directive.name}}}”"
         if directive.name == FILE:
             continue
-        if directive.name == "case":
-            yield directive.error(CASE_NEEDS_LESSON)
-        elif kind in seen:
+        if kind in seen:
             yield directive.error(
                 f"this part already has a {kind} in line {seen[kind]}; begin another part"
             )

@@ -48,5 +48,9 @@ def logs_only(page: PicturePage) -> PicturePage:
 def _side(cursor: HistoryCursor) -> PictureSide:
     point = shown_point(cursor, cursor.told_moment)
     return PictureSide(
-        cursor.moment, cursor.violations, point.phrase, point.headline.is_violation, point.subject
+        cursor.moment,
+        cursor.staged_violations,
+        point.phrase,
+        point.headline.is_violation,
+        point.subject,
     )

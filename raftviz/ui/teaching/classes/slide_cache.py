@@ -184,7 +184,7 @@ def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
         sides = (side,) if prepared.has_cluster else ()
         return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
     picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
-    picture.show_moment(cursor.moment, resting_point(cursor), cursor.violations)
+    picture.show_moment(cursor.moment, resting_point(cursor), cursor.staged_violations)
     preview = picture.grab().scaledToWidth(
         PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
     )

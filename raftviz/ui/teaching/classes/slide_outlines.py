@@ -78,5 +78,7 @@ def _frame_at(
     cursor = session.second_cursor()
     cursor.restore_cursor(stop)
     cursor.come_to_rest()
-    violations = (found for found in cursor.violations if harms is None or found.property in harms)
+    violations = (
+        found for found in cursor.staged_violations if harms is None or found.property in harms
+    )
     return still_frame(cursor.moment, violations, shown_point(cursor, cursor.told_moment).subject)

@@ -7,12 +7,11 @@ After the answer to a case, the same place compares its moves with Raft.
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QAbstractButton
 
-from raftviz.core.session.milestone_index import moment_after
 from raftviz.teaching.classes.asked_question import ClassQuestion, asked_question
 from raftviz.teaching.classes.class_vote import WrongVote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slide_text import slide_text
-from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
+from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin, solved_case
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
@@ -39,13 +38,9 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
 
 def answered_case(slide: PreparedSlide | None) -> ChangedRuleWin | None:
     """Return the moves to repeat with Raft's rules, if the slide shows the answer to a case."""
-    if slide is None or slide.run is None or (case := slide.run.current.case) is None:
+    if slide is None or slide.run is None or (win := solved_case(slide.run)) is None:
         return None
-    stop = slide.current_stop
-    if not (case.solution and stop and slide_text(slide, stop).asked) or slide.run.current.question:
-        return None
-    end = moment_after(slide.session.moment, case.moves[-1].end)
-    return ChangedRuleWin(slide.run.number, case.moves[case.solution.move].first, end)
+    return win if slide_text(slide, slide.current_stop).shows_case else None
 
 
 class WrongAnswerSlot(QObject):

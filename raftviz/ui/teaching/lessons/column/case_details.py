@@ -69,9 +69,13 @@ class CaseDetails(QFrame):
 
     @property
     def _case(self) -> CaseQuestion | None:
-        """The case that the stage shows. A slide has its own list of messages."""
+        """The case that the stage shows. A presented slide has its own list of messages."""
         run = self._lessons.run
-        is_shown = run and run.session is self._controller.session and not run.is_slide
+        is_shown = (
+            run
+            and run.session is self._controller.session
+            and not self._lessons.audience.sees_slide
+        )
         return run.current.case if run and is_shown else None
 
     def follow(self, theme: Theme) -> None:

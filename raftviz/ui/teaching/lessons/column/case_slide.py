@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from html import escape
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.teaching.classes.class_vote import case_vote_text
@@ -12,7 +13,7 @@ from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, explanation_label, sentence_label
@@ -21,11 +22,8 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 from raftviz.ui.teaching.lessons.questions.question_card import VOTE_AGAIN, add_slide_question
 
-_LISTED_MOVES = 5
-"""The list has the shown move and its neighbors, so that the messages fit below it."""
-
 _USUAL_LINES = 4
-"""A move with more lines of messages can get smaller type, so that the other stops keep a large one."""
+"""A move with more lines of messages lists fewer neighbors. Only this move then gets smaller type."""
 
 
 class CaseSlide:
@@ -53,12 +51,14 @@ class CaseSlide:
 
     def _move(self, number: int) -> Iterator[QWidget]:
         theme, titles = self._theme, [*self._case.numbered_moves.values()]
-        first = max(0, min(number - 1 - _LISTED_MOVES // 2, len(titles) - _LISTED_MOVES))
+        lines = self._case.moves[number - 1].messages
+        count, gap = (3, " ") if len(lines) > _USUAL_LINES else (5, "<br>")
+        first = max(0, min(number - 1 - count // 2, len(titles) - count))
         marked = f' bgcolor="{blend(theme.surface, theme.accent, 0.25)}"'
         rows = (
             f'<tr{marked if at == number else ""}><td align="right" width="10%">'
             f"<b>{at}</b>&nbsp;&nbsp;</td><td>{escape(move.title)}</td></tr>"
-            for at, move in enumerate(self._case.moves[first:][:_LISTED_MOVES], first + 1)
+            for at, move in enumerate(self._case.moves[first:][:count], first + 1)
         )
         listed = _html_label(
             f'<p style="margin-bottom: 4px"><b>Move {number} of {len(titles)}</b></p>'
@@ -66,18 +66,20 @@ class CaseSlide:
         )
         listed.setAccessibleName(f"Move {titles[number - 1]}")
         yield listed
-        lines = self._case.moves[number - 1].messages[: None if self._run else _USUAL_LINES]
-        yield _html_label("".join(map(_message_html, lines)))
+        shown = lines if self._run else lines[:_USUAL_LINES]
+        yield _html_label("".join(_message_html(line, gap) for line in shown))
 
     def _vote(self) -> QuestionCard:
         lessons, card, moves = self._lessons, QuestionCard(""), self._case.numbered_moves
         add_slide_question(card, self._case, lessons, self._theme)
-        rules = [text_label(f"•  {brief_rule(rule)}") for rule in self._case.rules]
+        rules = [
+            f"<tr><td>•&nbsp;</td><td>{escape(brief_rule(rule))}</td></tr>"
+            for rule in self._case.rules
+        ]
         half = (len(rules) + 1) // 2
-        halves = (
-            column_layout(None, *part, None, spacing=0) for part in (rules[:half], rules[half:])
-        )
-        card.add(row_layout(None, *((part, 1) for part in halves), margins=(10, 0, 0, 4)))
+        halves = (f"<table>{''.join(rows)}</table>" for rows in (rules[:half], rules[half:]))
+        parts = ((_html_label(table), 1, Qt.AlignmentFlag.AlignTop) for table in halves)
+        card.add(row_layout(None, *parts, margins=(10, 0, 0, 4)))
         if self._run and moves and not lessons.audience.votes_elsewhere:
             card.add(PollForm(moves, lessons, on_slide=True, columns=2))
         else:
@@ -98,9 +100,9 @@ class CaseSlide:
             yield explanation_label(case_vote_text(case, answer.poll), lessons, theme)
 
 
-def _message_html(line: MessageLine) -> str:
+def _message_html(line: MessageLine, gap: str) -> str:
     """Return a paragraph with the ends, the kind and the fields of a message."""
-    return f'<p style="margin: 0 0 5px 0"><b>{escape(line.head)}</b><br>{escape(unbroken(line.fields))}</p>'
+    return f'<p style="margin: 0 0 5px 0"><b>{escape(line.head)}</b>{gap}{escape(unbroken(line.fields))}</p>'
 
 
 def _html_label(html: str) -> QLabel:

@@ -180,6 +180,8 @@ class StepWidgets:
         for block in text.blocks:
             if isinstance(block, Prose):
                 texts.append(self._prose(block.text, run, scale=1.0))
+            elif isinstance(block, Bugfix):
+                texts.append(CodeComparison(block, self.theme, on_slide=True))
             else:
                 texts += self._cards(block, 0, run)
         return texts
@@ -340,7 +342,7 @@ class StepWidgets:
             case SliderBlock() if run.current.study and not block.study.goal:
                 yield self.new_sliders()
             case Bugfix():
-                yield CodeComparison(block, self.theme, on_slide=self._lessons.audience.sees_slide)
+                yield CodeComparison(block, self.theme)
             case WritingTask() if not run.lesson.has_work:
                 yield WritingCard(block, self.theme, self._lessons)
             case RunComparison() if win := compared_win(run, at):

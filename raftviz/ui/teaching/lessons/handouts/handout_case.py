@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from html import escape
 
+from raftviz.core.session.detour import checked_past
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import Naming
@@ -11,6 +12,7 @@ from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.running.case_words import entries_text
 from raftviz.ui.base.widgets.line_breaks import unbroken
+from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 
 _CELL = 'valign="top" align="left" style="font-size: 12px; border-bottom: 1px solid #b0b6c0"'
 _HEAD = (
@@ -18,6 +20,13 @@ _HEAD = (
     f'<th width="62%" {_CELL}>Moves and their messages</th><th {_CELL}>What the move changes</th>'
     "</tr></thead>"
 )
+
+
+def harm_html(end: Moment) -> str:
+    """Return the picture of the last position. Without the violations, it could tear another ticket."""
+    checker = checked_past(end)
+    violations = checker.violations_at(checker.history.root, end.count)
+    return f"<p>{picture_html(end, violations=violations)}</p>"
 
 
 def moves_html(case: CaseQuestion, end: Moment) -> str:

@@ -53,7 +53,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     solution_html,
     text_html,
 )
-from raftviz.ui.teaching.lessons.handouts.handout_case import moves_html
+from raftviz.ui.teaching.lessons.handouts.handout_case import harm_html, moves_html
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html, slide_picture_html
 
 _PAPER_LINES = 4
@@ -228,7 +228,7 @@ class _Composer:
                 # Students have different bugs, and a picture would show the effect of only one.
                 has_picture = lesson.has_cluster and not (block.about_bug or step.is_only_study)
                 asked = part.start.moment if part and answer and has_picture else None
-                sheet += self._new_picture([asked] if asked else [])
+                sheet += self._question_picture(asked, step) if asked else ""
                 sheet += messages_html(asked) if asked and needs_selection(step) else ""
                 sheet += _case_table(part)
                 question = answer.question if answer else block
@@ -313,6 +313,12 @@ class _Composer:
             stops = [stop.moment for stop in diagrams[-1].stops]
             end = next(stop for stop in reversed(stops) if stop.branch is run.stretches[0].branch)
             self.solutions.add(f"<p>{picture_html(with_diagram(end, diagrams[-1]))}</p>")
+
+    def _question_picture(self, asked: Moment, step: LessonStep) -> str:
+        if step.case is None:
+            return self._new_picture([asked])
+        self._picture = harm_html(asked)
+        return self._picture
 
     def _run_picture(
         self, run: SharedRun, moments: Sequence[Moment], viewpoint: Viewpoint | None = None

@@ -1,6 +1,7 @@
 """Paints the stage for a handout, with the painters of the window."""
 
 from base64 import b64encode
+from collections.abc import Iterable
 from html import escape
 
 from PySide6.QtCore import QSize, Qt
@@ -8,6 +9,7 @@ from PySide6.QtGui import QFont, QImage, QPainter
 
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.events.subject import argument_subject
+from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.teaching.classes.slide_pictures import ExportedPicture
@@ -37,7 +39,9 @@ _PIXEL_RATIO = 2.5
 """This ratio results in more than 300 dots per inch on paper."""
 
 
-def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
+def picture_html(
+    moment: Moment, screen_ratio: float = 0, violations: Iterable[Violation] = ()
+) -> str:
     """Return an HTML image of the cluster and its logs in the light theme. The HTML contains the pixels.
 
     For a widget, pass its device pixel ratio, because Qt scales the images in a text badly.
@@ -52,7 +56,7 @@ def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
         return _image_html(image, sheet_description(sheet, moment))
     areas = _areas(max(host.server.log.last_index for host in as_seen(moment).state.hosts.values()))
     subject = argument_subject(moment_headline(moment, ()).argument, moment)
-    frame = still_frame(moment, (), subject)
+    frame = still_frame(moment, violations, subject)
     return _image_html(_image(frame, areas, ratio), _description(frame, areas))
 
 
