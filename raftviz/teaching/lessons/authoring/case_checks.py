@@ -3,12 +3,11 @@
 from collections.abc import Iterator
 
 from raftviz.core.properties.properties import harmful
-from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.history import Moment
 from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
-from raftviz.teaching.lessons.model.cases import CaseQuestion, functions_of
-from raftviz.teaching.lessons.running.case_moves import comparisons
+from raftviz.teaching.lessons.model.cases import CASE_RULES, CaseQuestion, functions_of
+from raftviz.teaching.lessons.running.case_moves import comparisons, why_no_moves
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 
@@ -19,10 +18,10 @@ def check_case(case: CaseQuestion, run: LessonRun) -> Iterator[LessonFault]:
 
 
 def _error(case: CaseQuestion, run: LessonRun) -> str:
-    if not case.moves:
-        return "the moves of a case need the whiteboard; add “whiteboard on” to “start”"
     position, illegal = run.current.position, case.illegal_moves
     end = Moment(run.session.history, position.branch, position.count, int(position.time_us))
+    if not case.moves:
+        return why_no_moves(end, len(case.own_reasons))
     if any(found.wrong_functions for found in comparisons(end, 0, case.moves[0].first)):
         return "the bug acts before the first move of the case; change the preparation"
     if not illegal:
@@ -41,8 +40,9 @@ def _rule_error(case: CaseQuestion, move: int) -> str:
         return f"move {move + 1} fits the rules {listed(broken)}; offer only one of them"
     if not broken:
         wrong = case.moves[move].wrong_functions
-        fitting = " or ".join(f"“{rule}”" for rule in RULES if wrong & functions_of(rule))
-        return f"move {move + 1} breaks none of the offered rules; add {fitting}"
+        fitting = " or ".join(f"“{rule}”" for rule in CASE_RULES if wrong & functions_of(rule))
+        advice = f"add {fitting}" if fitting else "choose a bug that breaks a rule of safety"
+        return f"move {move + 1} breaks none of the offered rules; {advice}"
     if case.own_reasons[move]:
         return f"move {move + 1} is the illegal one; move its explanation to the line “because: …”"
     return ""

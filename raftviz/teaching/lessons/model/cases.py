@@ -40,15 +40,23 @@ _BRIEF_RULES: Mapping[str, str] = {
     "confirm-leader": "Confirm the leadership before a read",
     "read-index": "Read only after a commit in the own term",
     "install": "Keep the entries that follow a snapshot",
+    "compact": "Put only applied entries into a snapshot",
+    "retry-apply": "Repeat a command that has failed",
+    "append-configuration": "Use joint consensus for a large change",
+    "one-change": "Change the members one step at a time",
+    "own-entry-first": "Commit an own entry before a change",
+    "expire-sessions": "Give each registration a new session",
 }
-"""Rules of the rule book in one line. Stored answers contain these words, so they must not change."""
+"""The rules that a case can offer, by their ids in the rule book. Stored answers contain these words, so they must not change."""
+
+CASE_RULES = tuple(_BRIEF_RULES)
 
 WRONG_RULE = "This move is illegal, but it does not break that rule."
 
 
 def brief_rule(rule: str) -> str:
     """Return the words with which a case offers the rule with this id."""
-    return _BRIEF_RULES.get(rule) or RULES[rule].text.removesuffix(".")
+    return _BRIEF_RULES[rule]
 
 
 def functions_of(rule: str) -> frozenset[str]:

@@ -19,7 +19,7 @@ from raftviz.core.sim.actions.types import VariantAction, Whiteboard
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, settings_in
 from raftviz.teaching.lessons.model.blocks import Block, LessonAction
-from raftviz.teaching.lessons.model.cases import CaseQuestion, accusation_options
+from raftviz.teaching.lessons.model.cases import CASE_RULES, CaseQuestion, accusation_options
 from raftviz.teaching.lessons.model.passages import is_work
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.question_parser import QuestionParser
@@ -75,7 +75,10 @@ def _rules(directive: Directive, text: str, at: int) -> tuple[str, ...]:
     rules = tuple(keyword(rule) for rule in comma_separated(text) if rule)
     for number, rule in enumerate(rules):
         if rule not in RULES:
-            raise directive.unknown("rule", rule, RULES, at)
+            raise directive.unknown("rule", rule, CASE_RULES, at)
+        if rule not in CASE_RULES:
+            message = f"a case cannot offer the rule “{rule}”; choose from {', '.join(CASE_RULES)}"
+            raise directive.error(message, at)
         if rule in rules[:number]:
             raise directive.error(f"the rule “{rule}” is listed twice", at)
     if not FEWEST_RULES <= len(rules) <= MOST_RULES:

@@ -10,18 +10,27 @@ from itertools import islice
 from raftviz.core.explain.decisions.decision_replay import RaftComparison, compare_with_raft
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import PlayedMove, moves_until
-from raftviz.core.sim.actions.types import Whiteboard
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.model.cases import CaseMove
 from raftviz.teaching.lessons.running.case_words import legal_words, message_lines, neutral_title
 
 
 def case_moves(end: Moment, count: int) -> tuple[CaseMove, ...]:
-    """Return the last ``count`` moves before a moment. If they were not made on the whiteboard, return none."""
-    played = [*islice(moves_until(end), count)]
-    if len(played) < count or isinstance(played[-1].act, Whiteboard):
-        return ()
+    """Return the last ``count`` moves before a moment. If ``why_no_moves`` objects, return none."""
+    played = [] if why_no_moves(end, count) else [*islice(moves_until(end), count)]
     return tuple(map(_case_move, reversed(played)))
+
+
+def why_no_moves(end: Moment, count: int) -> str:
+    """Return why the last ``count`` actions are no moves of a case, or an empty text."""
+    if not end.network.is_whiteboard:
+        return "the moves of a case need the whiteboard; add “whiteboard on” to “start”"
+    records = [*islice(end.branch.acts(0, end.count), count)]
+    for number, record in enumerate(reversed(records), 1):
+        if isinstance(event := record.event, Acted) and event.note:
+            return f"move {number} has no effect: {event.note_words(end.naming)}"
+    return ""
 
 
 def comparisons(moment: Moment, first: int, end: int) -> Iterator[RaftComparison]:

@@ -148,7 +148,8 @@ def test_a_case_with_one_illegal_move_passes_the_check():
         ({"head": case_head("")}, "Raft decides the same in each move"),
         ({"head": case_head("vote_not_persisted")}, "in the moves 1 and 6"),
         ({"moves": LATE_RESPONSE[:5]}, "violates no property"),
-        ({"rules": "vote-once, win, up-to-date, commit"}, "add “match-index” or “count-copies”"),
+        ({"rules": "vote-once, win, up-to-date, commit"}, "add “count-copies”"),
+        ({"moves": (*LATE_RESPONSE, "restart S1")}, "move 9 has no effect"),
         ({"moves": [f"{move} `because: Fine.`" for move in LATE_RESPONSE[:7]]}, "move 5 is the illegal one"),
         (
             {"head": case_head("match_is_current_len", *LATE_RESPONSE[:5]), "moves": LATE_RESPONSE[5:]},
@@ -170,6 +171,7 @@ def test_the_check_refuses_a_case_without_a_single_answer(changes, words):
         (case_step(rules="vote-once, win"), "4 to 6 rules"),
         (case_step(rules=f"{RULES}, vote-onc"), "Did you mean “vote-once”"),
         (case_step(rules=f"{RULES}, vote-once"), "listed twice"),
+        (case_step(rules=f"{RULES}, heartbeat"), "cannot offer the rule"),
         (case_step(LATE_RESPONSE[:2]), "3 to 14 moves"),
         (case_step((*LATE_RESPONSE, "run 5ms")), "must be one action"),
         (case_step((*LATE_RESPONSE, "whiteboard off")), "stay on"),
