@@ -462,7 +462,7 @@ class _LessonReader:
         return Notes(directive.line, unescaped(directive.whole_text))
 
     def bugfix(self, directive: Directive) -> Block:
-        bug, _, correct = directive.text.partition("\n---\n")
+        bug, _, correct = "\n".join(map(str.rstrip, directive.lines)).partition("\n---\n")
         if not (bug.strip() and correct.strip()):
             message = "“{bugfix}” needs code with a bug, then a line “---”, then the correct code"
             raise directive.error(message)

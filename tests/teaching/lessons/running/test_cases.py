@@ -188,3 +188,8 @@ def test_other_words_keep_the_edition():
     text = case_head() + case_step()
     reworded = text.replace("Which move", "What move").replace("no entry that", "nothing that")
     assert edition_of(text.encode()) == edition_of(reworded.encode())
+
+
+def test_spaces_at_the_ends_of_lines_change_nothing():
+    (step,) = lesson(case_step().replace("\n", " \n"), case_head()).steps
+    assert (len(step.case.own_reasons), step.blocks[-1].bug) == (8, "match = len(log)")

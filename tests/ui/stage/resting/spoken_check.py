@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.sim.units import NEVER
 
 _WORDS = {
     "other_servers": r"\bS[2-9]\b|\d servers",
@@ -32,7 +33,10 @@ def _hidden(moment) -> set[str]:
     is_asked = secrecy.hides_explanations or (
         secrecy.hides_conclusions and "commit_index" in secrecy.withheld
     )
-    if "commits" in shown and (secrecy.viewpoint or not is_asked):
+    is_case = (
+        secrecy.case_end < NEVER
+    )  # Students judge its commits, so its tiles are solid or pale.
+    if "commits" in shown and (secrecy.viewpoint or is_case or not is_asked):
         shown.add("commit_index")
     if "indexes" not in secrecy.withheld:  # The selection can show them.
         shown.add("indexes")
