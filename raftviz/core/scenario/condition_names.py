@@ -225,7 +225,7 @@ NAMES: dict[str, Name] = {
     ),
     "ticket_is_lost": Name(
         _is_ticket_lost,
-        "whether a ticket is torn: for example, a server has deleted its committed booking, or a later leader lacks it",
+        "whether a ticket is torn: for example, a server has deleted its committed booking, or the leader of a later term lacks it",
         SWITCH,
     ),
     "connected": Name(

@@ -215,7 +215,7 @@ class TestSolutions:
         ("name", "acts"),
         [
             ("three-split-votes", 12),
-            ("figure-8", 9),
+            ("figure-8", 8),
             ("leaderless", 3),
             ("an-empty-promise", 5),
             ("three-of-five", 5),
