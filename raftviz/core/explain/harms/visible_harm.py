@@ -97,7 +97,11 @@ def _harms(
         if receipt and _is_read(moment, receipt):
             yield VisibleHarm(HarmKind.STALE_READ, "a client reads an old value", wrong.property)
     if cause and counts_torn_tickets and (booking := first_with_ticket(moment, lost)):
-        yield VisibleHarm(HarmKind.LOST_BOOKING, _loss_clause(passenger_of(booking.text)), cause)
+        passenger = passenger_of(booking.text)
+        clause = _loss_clause(passenger)
+        if cause == properties.COMMITTED_ENTRIES_KEPT:  # The leader still has the booking.
+            clause = f"a server deletes {passenger}'s confirmed booking"
+        yield VisibleHarm(HarmKind.LOST_BOOKING, clause, cause)
     yield from _disagreements(moment, first)
 
 

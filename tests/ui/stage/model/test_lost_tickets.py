@@ -163,3 +163,11 @@ def test_stage_goal_and_game_agree_in_random_histories_with_bugs():
 @pytest.mark.slow
 def test_raft_tears_no_ticket_in_random_histories():
     assert torn_positions("") == 0
+
+
+def test_a_deleted_copy_is_not_told_as_a_lost_ticket_while_the_leader_has_the_booking():
+    moves = "elect S1 with S2 S3; request book Bob to S1 from C2; copy S1 -> S2 but hold request"
+    moves += f"; {ANN}; copy S1 -> S2; release AppendEntries S1 -> S2"
+    session = airline("unconditional_truncate", moves)
+    harm = visible_harm(session.moment, session.violations)
+    assert harm.clause == "a server deletes Ann's confirmed booking"
