@@ -118,12 +118,12 @@ def test_a_branch_that_leaves_the_preparation_cannot_win() -> None:
     assert "before the start" in run.observer.count_actions().obstacle(run.lesson.rules)
 
 
-def test_a_later_vote_stands_at_its_own_place_with_the_number_of_its_election() -> None:
+def test_a_later_vote_stands_at_its_own_place_and_names_its_election() -> None:
     run = played(Elect(1), Elect(3), ReachVoters(1, (2,)))
     assert [*move_lines(run.observer.count_actions(), run.session.moment)] == [
-        ("1a", "S1 times out for term 1."),
+        ("1", "S1 times out for term 1."),
         ("2", "S3 times out for term 1."),
-        ("1b", "S1 asks S2. S2 says yes. S1 wins term 1."),
+        ("", "S1 asks S2. S2 says yes. S1 wins term 1. This belongs to move 1."),
     ]
 
 

@@ -1,8 +1,7 @@
 """The words for the moves of a challenge, and for their count."""
 
 from collections.abc import Iterator, Sequence
-from itertools import cycle, groupby, pairwise
-from string import ascii_lowercase
+from itertools import groupby, pairwise
 from typing import NamedTuple
 
 import attrs
@@ -44,7 +43,7 @@ def score_words(
 
 
 class MoveLine(NamedTuple):
-    """A line in the list of moves. If other moves interrupt move 1, its lines are “1a” and “1b”."""
+    """A line in the list of moves. A line that continues an interrupted move has no number."""
 
     number: str
     text: str
@@ -53,23 +52,18 @@ class MoveLine(NamedTuple):
 def move_lines(count: ActionCount, moment: Moment) -> Iterator[MoveLine]:
     """Tell what has happened up to the moment, in its order."""
     played = {move.first: move for move in moves_until(moment)}
-    lines = in_played_order(count.moves)
-    numbers = dict(_line_numbers(count.moves, {events[0] for events in lines}))
-    for events in lines:
+    numbers = {event: number for number, move in enumerate(count.moves, 1) for event in move}
+    for events in in_played_order(count.moves):
         if events[0] in played:
             groups = _told_together([played[event] for event in events])
             sentences = [sentence for group in groups for sentence in _sentences(group)]
         else:  # The clock has run since this move.
             sentences = [_title(event, moment) for event in events]
-        yield MoveLine(numbers[events[0]], " ".join(f"{sentence}." for sentence in sentences))
-
-
-def _line_numbers(moves: Sequence[Sequence[int]], starts: set[int]) -> Iterator[tuple[int, str]]:
-    """Yield each event that starts a line, with the number of this line."""
-    for number, move in enumerate(moves, 1):
-        own = [event for event in move if event in starts]
-        for event, letter in zip(own, cycle(ascii_lowercase)):
-            yield event, f"{number}{letter}" if own[1:] else str(number)
+        number, text = numbers[events[0]], " ".join(f"{sentence}." for sentence in sentences)
+        if events[0] == count.moves[number - 1][0]:
+            yield MoveLine(str(number), text)
+        else:
+            yield MoveLine("", f"{text} This belongs to move {number}.")
 
 
 def _told_together(parts: Sequence[PlayedMove]) -> list[list[PlayedMove]]:

@@ -55,7 +55,7 @@ def test_the_course_replays_a_solution_in_its_challenge_with_its_numbers(
     replay_from_course(person, qtbot)
     assert person.window.lessons.run is not None
     press_main_button(person)
-    assert {"1a.", "2.", "1b.", "Solved in 2 moves."} <= {*words(person).splitlines()}
+    assert {"1.", "2.", "•", "Solved in 2 moves."} <= {*words(person).splitlines()}
     assert person.window.play_bar.time.isHidden()
 
 

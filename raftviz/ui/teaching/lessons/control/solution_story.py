@@ -46,7 +46,9 @@ def story_of_solution(challenge: LessonRun, solution: Session, best: int) -> Sid
     )
     run.spoilers.staged = lambda: _STAGING
     # A session does not say which actions the lesson has made. With those, numbers would contradict the count.
-    numbers = tuple(f"{line.number}." if len(moves) == best else "•" for line in lines)
+    numbers = tuple(
+        f"{line.number}." if line.number and len(moves) == best else "•" for line in lines
+    )
     return SideStory(run, "", f"Solved in {counted(best, rules.unit)}.", numbers=numbers)
 
 
