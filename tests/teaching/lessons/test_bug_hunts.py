@@ -174,6 +174,7 @@ class TestRun:
     def test_a_wrong_accusation_names_the_event_that_the_run_lacks(self) -> None:
         accused = rule_options(BUGS, BUGS[0], 1)[1]
         assert [EVIDENCE[bug] in accused.because for bug in BUGS] == [False, True]
+        assert "program" not in accused.because  # The run may never have tested the rule.
 
     def test_the_bug_is_hidden_until_the_student_has_repaired_it(self) -> None:
         run = LessonRun(hunt())

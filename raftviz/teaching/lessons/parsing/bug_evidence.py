@@ -36,5 +36,7 @@ EVIDENCE: Mapping[str, str] = {
 def wrong_accusation(accused: str) -> str:
     """Say what the accused bug would do. The student tries again, so the hidden bug stays unnamed."""
     if evidence := EVIDENCE.get(accused):
-        return f"Without this rule, {evidence}. Look at your run: this program does not do that."
-    return f"This program does not make this mistake: {description_parts(VARIANTS[accused])[1]}"
+        return (
+            f"Without this rule, {evidence}. Your run has no such event, so look for another cause."
+        )
+    return f"Your run does not show this mistake: {description_parts(VARIANTS[accused])[1]}"
