@@ -47,6 +47,9 @@ STAYING = frozenset((
 All other commands leave the page, for example if the user chooses them in the command palette.
 """
 
+_OWN_PAGES = frozenset(("variants", "find", "try-a-setting", "election-timeouts", "write-raft"))
+"""The commands whose tiles begin another job. Their pages must not open inside the last lesson."""
+
 
 class HomeController(QObject):
     """Creates the page when it is first shown, unless ``show`` receives the page of the first frame."""
@@ -185,7 +188,7 @@ class HomeController(QObject):
 
     def _connect(self, page: "HomePage") -> None:
         context, wanted = self._context, page.wanted
-        wanted.command.connect(lambda id_: context.actions[id_].trigger())
+        wanted.command.connect(self._run_command)
         wanted.lesson.connect(self.open_lesson)
         wanted.file.connect(context.get(SessionOpener).open_path)
         wanted.sheet.connect(self.show_sheet)
@@ -242,6 +245,17 @@ class HomeController(QObject):
             page.show_message(message)
 
     # Perform clicks
+
+    def _run_command(self, id_: str) -> None:
+        def run_in_new_cluster() -> None:
+            self._controller.open(Session.of_settings(FIRST_CLUSTER))
+            action.trigger()
+
+        action = self._context.actions[id_]
+        if id_ in _OWN_PAGES and self._lessons.run is not None:
+            self._filing.keep_before(run_in_new_cluster)
+        else:
+            action.trigger()
 
     def _go_back(self) -> None:
         """Return to the previous sheet, or from the overview to what is open. An unused cluster begins to play."""

@@ -196,3 +196,14 @@ def test_an_unsaved_session_is_offered(person: Person, tmp_path: Path) -> None:
     person.home("explore")["servers-3"].click()
     person.home()["unsaved"].click()
     assert not person.state.hosts[2].is_up
+
+
+@pytest.mark.parametrize(
+    ("sheet", "tile"),
+    [("", "variants"), ("", "try-a-setting"), ("explore", "find"), ("build", "write-raft")],
+)
+def test_a_page_does_not_open_inside_the_last_lesson(person: Person, sheet: str, tile: str) -> None:
+    assert person.window.lessons.open("three-split-votes")
+    person.home(sheet)[tile].click()
+    assert person.window.lessons.run is None
+    assert person.window.context.is_panel_shown("rules" if tile in ("variants", "find") else tile)
