@@ -123,7 +123,7 @@ class LabView(View):
             self._duel,
             "Let another student try to break your rule, on this computer or with a file.",
         )
-        check_button = small_button(
+        self.check_button = small_button(
             "check-implementation",
             "Check my implementation…",
             context.actions["check-implementation"].trigger,
@@ -147,7 +147,7 @@ class LabView(View):
             None,
             row_layout(None, (self.file, 1), self.new_button, open_button, spacing=6),
             row_layout(None, (self.status, 1), restart, spacing=6),
-            FlowRow(self.continue_button, self.cluster_button, check_button),
+            FlowRow(self.continue_button, self.cluster_button, self.check_button),
             margins=(14, 10, 14, 8),
             spacing=6,
         )
@@ -221,6 +221,7 @@ class LabView(View):
         self.continue_button.setText(
             literal(f"Continue with {last.name}") if last is not None else ""
         )
+        self.check_button.setVisible(not has_file)  # It would seem to check this file.
         is_shown = lab.cluster.is_shown
         self.restart_button.setVisible(is_shown)
         self.cluster_button.setVisible(has_file and not is_shown)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -81,6 +81,17 @@ def open_rules(person: Person, tmp_path: Path, text: str) -> Path:
     choose(person, path)
     person.answer("run-code")
     return path
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("trials")
+def test_the_check_of_other_programs_is_not_offered_below_a_file(
+    person: Person, tmp_path: Path
+) -> None:
+    check = panel(person).findChild(QPushButton, "check-implementation")
+    assert check.isVisible()
+    open_rules(person, tmp_path, MAY_VOTE)
+    assert not check.isVisible()
 
 
 @pytest.mark.slow
