@@ -109,7 +109,7 @@ def test_an_ending_about_values_draws_them(stories: dict[str, SideStory]) -> Non
 def test_the_ending_names_the_passenger_instead_of_a_property(number: int) -> None:
     run = finished(read_lesson(text_of(number), "challenge"))
     story = story_against_raft(run.session, win_to_repeat(run, 0))
-    assert story.endings[0].text == "Bob loses his ticket."
+    assert story.endings[0].text == "A server deletes Bob's confirmed booking."
 
 
 @pytest.mark.slow
