@@ -196,6 +196,7 @@ def counterexample(window: MainWindow) -> QWidget:
     window.resize(*animation.SIZE)
     open_run(window, "quiet-cluster")
     window.context.show_in_panel("rules", "up_to_date: lastLogIndex >= myLastIndex")
+    window.panels["rules"].view.card.evidence.story.moves_link.click()
     return window
 
 

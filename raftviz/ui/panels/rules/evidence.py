@@ -14,6 +14,7 @@ from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.panels.rules.game import RuleGame
 from raftviz.ui.panels.rules.quorum_ring import QuorumRing
 from raftviz.ui.panels.rules.story import StoryView
 
@@ -80,7 +81,7 @@ class EvidenceView(QWidget):
             self.caption.setText(self.ring.accessibleName())
         elif story := evidence.story:
             self.answer = evidence
-            self.story.show_story(story)
+            self.story.show_story(story, is_solution=RuleGame.can_start(evidence))
             size = counted(story.servers, "server")
             self.caption.setText(f"{_title(evidence)}, in a run with {size}:")
         for tab in self.tabs:

@@ -26,8 +26,9 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE
-from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.row_list import AnyIndex
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.figures import still_table
@@ -184,7 +185,7 @@ class MoveList(QListWidget):
 
 
 class StoryView(QWidget):
-    """The picture above the moves."""
+    """The picture above the moves. Moves that solve *Break it yourself* wait until the user asks for them."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -195,7 +196,21 @@ class StoryView(QWidget):
         """The index of the move that has the first column of the diagrams."""
         self.moves.currentRowChanged.connect(self._show_move)
         self.view.diagram.section_pointed.connect(self._select_section)
-        column_layout(self, (self.view, 1), self.moves, margins=0, spacing=4)
+        self._wants_moves = False
+        self.moves_link = link_button("", self._toggle_moves)
+        self.moves_link.setProperty("accent", "true")
+        link = row_layout(None, self.moves_link, None, margins=0)
+        column_layout(self, (self.view, 1), self.moves, link, margins=0, spacing=4)
+
+    def _toggle_moves(self) -> None:
+        self._wants_moves = not self._wants_moves
+        self._fold()
+
+    def _fold(self) -> None:
+        self.moves_link.setText("Hide the moves" if self._wants_moves else "Show the moves")
+        self.moves.setVisible(self._wants_moves or self.moves_link.isHidden())
+        if self.moves.isHidden():
+            self.view.choose(cards=True)  # The diagram tells the moves, too.
 
     def _show_move(self, at: int) -> None:
         self.picture.show_move(at)
@@ -212,7 +227,7 @@ class StoryView(QWidget):
         """Ask for little room, so that the moves scroll before the whole card does."""
         return self.minimumSizeHint()
 
-    def show_story(self, story: HarmStory) -> None:
+    def show_story(self, story: HarmStory, *, is_solution: bool = False) -> None:
         """Play a story with the real algorithm, and show its end."""
         if story is self._story:
             return
@@ -227,6 +242,8 @@ class StoryView(QWidget):
         self._first_drawn = first_played(story.moves)
         self.moves.show_moves(story.moves)
         self._draw(story, run, stops)
+        self.moves_link.setVisible(is_solution)
+        self._fold()
 
     def _draw(self, story: HarmStory, run: Session, stops: list[Cursor]) -> None:
         first = self._first_drawn

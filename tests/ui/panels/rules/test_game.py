@@ -9,7 +9,7 @@ from raftviz.ui.panels.compare.difference_summary import Sides, difference_group
 from raftviz.ui.panels.rules.game import RuleGame
 from tests.core.sim.whiteboards import board
 from tests.tools.search.verdict.levels import unsafe
-from tests.ui.panels.rules.page import clause_of
+from tests.ui.panels.rules.page import choose, clause_of, click, page
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.slow
@@ -142,3 +142,15 @@ def test_beside_raft_only_the_changed_rule_does_harm(person):
     left, right = map(person.window.controller.comparing.beside.cursor, (Side.LEFT, Side.RIGHT))
     assert (bool(left.violations), right.violations, right.branch.name) == (True, [], "Raft")
     assert notes(person)[1].startswith("Move 7 of 7 is impossible: S3 is not a leader")
+
+
+def test_the_page_shows_the_solution_of_a_level_only_on_request(person):
+    choose(person, "no_log_check")
+    story = page(person).card.evidence.story
+    assert (story.picture.isVisible(), story.moves.isVisible()) == (True, False)
+    click(story.moves_link)
+    assert story.moves.isVisible()
+    choose(person, "many_votes")
+    assert story.moves.isVisible()
+    click(story.moves_link)
+    assert (story.picture.isVisible(), story.moves.isVisible()) == (True, False)
