@@ -7,7 +7,7 @@ from raftviz.core.session.detour import checked_past
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import Naming
-from raftviz.raft.server import role_name
+from raftviz.raft.server import Persistent, role_name
 from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
 from raftviz.teaching.lessons.running.case_words import entries_text
@@ -54,22 +54,32 @@ def _changes(end: Moment, first: int | None, last: int) -> list[str]:
     for server in history.servers_at(branch, last):
         old: list[str] = []
         if first is not None and server in earlier:
-            old += _facts(history.host_at(branch, server, first), naming)
-        facts = _facts(history.host_at(branch, server, last), naming)
+            old += _facts(history.host_at(branch, server, first), end)
+        facts = _facts(history.host_at(branch, server, last), end)
         if new := ", ".join(fact for fact in facts if fact not in old):
             servers_of.setdefault(new, []).append(naming.name(server))
     return [f"{', '.join(names)}: {facts}" for facts, names in servers_of.items()]
 
 
-def _facts(host: Host, naming: Naming) -> Iterator[str]:
-    server = host.server
+def _facts(host: Host, end: Moment) -> Iterator[str]:
+    server, naming = host.server, end.naming
     yield role_name(server) if host.is_up else host.status_word
-    vote = f"voted {naming.name(server.voted_for)}" if server.voted_for else "no vote"
-    yield f"term {server.current_term} ({vote})"  # The same vote can be new in another term.
-    if server.snapshot:
-        yield f"snapshot up to #{server.snapshot.last_included_index}"
-    yield f"log {entries_text(server.log, naming)}"
+    in_memory = [*_persistent_facts(server.persistent, naming)]
+    yield from in_memory
     yield f"commitIndex {server.commit_index}"
+    if end.secrecy.shows("memory") or end.secrecy.features("disks"):
+        older = [
+            fact for fact in _persistent_facts(host.disk.durable, naming) if fact not in in_memory
+        ]
+        yield f"on disk still {' and '.join(older)}" if older else "all on disk"
+
+
+def _persistent_facts(state: Persistent, naming: Naming) -> Iterator[str]:
+    vote = f"voted {naming.name(state.voted_for)}" if state.voted_for else "no vote"
+    yield f"term {state.current_term} ({vote})"  # The same vote can be new in another term.
+    if state.snapshot:
+        yield f"snapshot up to #{state.snapshot.last_included_index}"
+    yield f"log {entries_text(state.log, naming)}"
 
 
 def accusation_form(case: CaseQuestion) -> str:

@@ -6,7 +6,8 @@ import pytest
 
 from raftviz.teaching.lessons.model.cases import brief_rule
 from raftviz.ui.teaching.lessons.handouts.handout import handout
-from tests.teaching.lessons.sample_cases import start_case
+from tests.teaching.lessons.sample_cases import LATE_RESPONSE, case_head, case_step, start_case
+from tests.teaching.lessons.sample_lessons import start_lesson
 
 pytestmark = pytest.mark.slow
 
@@ -32,6 +33,13 @@ def test_the_sheet_offers_each_rule_once(printed) -> None:
 
 def test_a_row_lists_only_what_its_move_changes(printed) -> None:
     assert ">S1: commitIndex 2</td>" in printed[1]
+
+
+def test_a_case_that_shows_disks_says_what_is_not_saved(qapp) -> None:
+    moves = *LATE_RESPONSE[:2], "copy S1 -> S2"
+    step = case_step(moves).replace("```{case}", "```{watch}\nshow: memory\n```\n\n```{case}")
+    lesson = start_lesson(step, case_head("log_not_persisted")).lesson
+    assert "on disk still log []" in handout(lesson)
 
 
 def test_only_the_solutions_judge_the_moves(printed) -> None:
