@@ -97,6 +97,10 @@ class Secrecy:
         """Return whether the stage omits the harm after this number of events. A case opens on its harm."""
         return self.hides_harm and count < self.case_end
 
+    def tears_tickets(self, count: int) -> bool:
+        """Return whether lost tickets are torn after this number of events. A case tears them only at its end."""
+        return not count < self.case_end < NEVER
+
     @property
     def hides_changed_rules(self) -> bool:
         """Whether to omit the names of all changed rules, because a case asks for them."""

@@ -53,13 +53,22 @@ def neutral_title(move: PlayedMove) -> str:
         return str(played_title(end.history, end.branch, move.first, end.count))
     reach = act.reach
     sender, receivers = naming.name(reach.sender), naming.names(reach.receivers)
-    if isinstance(act, acts.Copy):
+    sent = (flight.message for _, record in move.records for flight in record.flights)
+    if isinstance(act, acts.Copy) and all(map(_carries_nothing, sent)):
+        title = f"{sender} sends a heartbeat to {receivers}"
+    elif isinstance(act, acts.Copy):
         title = f"{sender} copies{f' up to #{act.up_to}' if act.up_to else ''} to {receivers}"
     elif isinstance(act, acts.Elect):
         title = f"{sender} times out{f', and asks {receivers}' if reach.receivers else ''}"
     else:
         title = f"{sender} asks {receivers} for {'votes' if reach.receivers[1:] else 'a vote'}"
     return f"{title}; {reach.mishap.clause}" if reach.mishap else title
+
+
+def _carries_nothing(message: messages.Message) -> bool:
+    return not (
+        isinstance(message, messages.InstallSnapshotRequest) or getattr(message, "entries", ())
+    )
 
 
 def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:

@@ -75,6 +75,10 @@ class LessonView(QObject):
         if run is not None and run.session is controller.session and not run.is_slide:
             is_idle = self.is_shown and not attention.needs_play_bar(run)
             self._follow_scene(run)
+        elif run is not None and run.current.case and not run.is_slide:
+            is_idle = (
+                self.is_shown
+            )  # In the replay, the bar would number the moves unlike the case.
         window.places.set_play_bar_idle(idle=is_idle)
         self._outline()
 

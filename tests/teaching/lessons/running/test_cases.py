@@ -75,6 +75,11 @@ def test_a_title_does_not_tell_the_result():
     assert start_case().current.case.moves[ILLEGAL_MOVE].title == "S2's response reaches S1"
 
 
+def test_a_copy_without_entries_is_called_a_heartbeat():
+    case = start_case(("elect S1 with S2", "copy S1 -> S2", ANN)).current.case
+    assert case.moves[1].title == "S1 sends a heartbeat to S2"
+
+
 def test_a_move_lists_the_fields_of_its_held_response():
     line = start_case().current.case.moves[2].messages[-1]
     assert line == ("S2 → S1", "AppendEntriesResponse", "term 1, success yes, matchIndex 1", "held")

@@ -6,6 +6,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
 from raftviz.core.offers.listing import server_offer
+from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.properties.properties import LEADER_COMPLETENESS
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
@@ -13,13 +14,23 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.model.cases import WRONG_RULE
+from raftviz.teaching.lessons.running.against_raft_offer import solved_case
 from raftviz.ui.base.qt.announcements import visible_texts
 from raftviz.ui.stage.model.cards.table import logs_table
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.cards.boxes import CodeComparison
+from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from raftviz.ui.teaching.lessons.questions.case_card import LEGAL, CaseCard
-from tests.teaching.lessons.sample_cases import BROKEN_RULE, ILLEGAL_MOVE, case_head, case_step
+from tests.teaching.lessons.sample_cases import (
+    BROKEN_RULE,
+    ILLEGAL_MOVE,
+    LATE_RESPONSE,
+    case_head,
+    case_step,
+    start_case,
+)
 from tests.teaching.lessons.sample_lessons import lesson_file
 from tests.ui.teaching.lessons.lesson_panel import click, panel, words
 
@@ -100,6 +111,21 @@ def test_no_card_gives_the_reason_for_a_vote(person):
     select(person, 5)
     rows = logs_table(person.window.stage._state).rows
     assert [row.note.lines for row in rows if row.note] == [("✓ votes for S2",)]
+
+
+def test_a_ticket_is_not_torn_before_the_last_move():
+    moves = *LATE_RESPONSE, "crash S3"
+    run = start_case(moves)
+    run.session.restore_cursor(run.current.position_after(7))
+    assert lost_bookings(run.session.moment)
+    assert not any(it.is_broken for it in logs_table(stage_state(run.session.moment)).receipts)
+
+
+def test_the_replay_numbers_its_moves_as_the_list_does():
+    run = start_case()
+    run.solve(run.current.step)
+    texts = story_against_raft(run.session, solved_case(run)).run.texts
+    assert [text[:7] for text in texts] == ["Move 5:", "Move 6:", "Move 7:", "Move 8:"]
 
 
 def test_the_run_of_a_case_takes_no_moves(person):

@@ -338,8 +338,10 @@ def logs_table(
 
 
 def _receipts(state: StageState) -> tuple[Receipt, ...]:
-    lost = state.harm.lost or lost_bookings(state.moment)
-    return with_torn_tickets(receipts_at(state.moment), lost)
+    moment, receipts = state.moment, receipts_at(state.moment)
+    if not moment.secrecy.tears_tickets(moment.count):
+        return tuple([attrs.evolve(receipt, is_broken=False) for receipt in receipts])
+    return with_torn_tickets(receipts, state.harm.lost or lost_bookings(moment))
 
 
 def _shows_receipts(state: StageState) -> bool:

@@ -68,7 +68,7 @@ class AgainstRaftCard(StepCard):
         assert story is not None
         self._player, self._opening = player, text_label(story.opening, scale=READING_SCALE)
         self._remarks = [
-            text_label("The first difference", tone="accent"),
+            text_label("The first visible difference", tone="accent"),
             *(text_label(text, scale=TASK_SCALE, bold=True) for text in story.turning_texts[:1]),
             *(text_label(text, scale=READING_SCALE) for text in story.turning_texts[1:]),
         ]

@@ -17,7 +17,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.sources import of_story
-from raftviz.raft.sentences import capitalized
+from raftviz.raft.sentences import Text, capitalized, say
 from raftviz.raft.variants import variant_named
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.against_raft import (
@@ -52,7 +52,9 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     moves, turning_move = repetition.moves, repetition.turning_move
     secrecy = of_story(home.spoilers.secrecy).with_results
     stops = [_cursor(moves[0].before.raft), *(_cursor(move.after.raft) for move in moves)]
-    raft = ContinuationSession(repetition.checker, stops, [move.text for move in moves], secrecy)
+    raft = ContinuationSession(
+        repetition.checker, stops, [_text(move, win) for move in moves], secrecy
+    )
     raft.title = home.title
     is_strict = home.staging.permissions.is_strict
     permissions = attrs.evolve(raft.staging.permissions, is_strict=is_strict)
@@ -64,7 +66,7 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
     changed = ContinuationSession(home.checker, [*map(_cursor, made)], [""] * len(moves), secrecy)
     opening = "The servers now follow Raft's rules, and the same moves are made."
     if win.illegal_move:
-        opening += f" We begin with move {win.illegal_move}."
+        opening += " We begin with the illegal move."
     elif moves[0].before.changed.count < win.prepared:
         opening += " We begin before your task, because the changed rule acted earlier."
     return SideStory(
@@ -80,8 +82,23 @@ def _cursor(moment: Moment) -> Cursor:
     return Cursor(moment.branch, moment.count, moment.time_us)
 
 
+def _number_in_case(move: RepeatedMove, win: ChangedRuleWin) -> int:
+    """Return the number that a move has in the list of a case, or 0."""
+    count = move.before.changed.count
+    if not win.illegal_move or count < win.prepared:
+        return 0
+    return win.illegal_move + len([*win.end.branch.act_numbers(win.prepared, count)])
+
+
+def _text(move: RepeatedMove, win: ChangedRuleWin) -> Text:
+    number = _number_in_case(move, win)
+    return say("Move {number}: {text}", number=number, text=move.text) if number else move.text
+
+
 def _turning_texts(move: RepeatedMove, win: ChangedRuleWin) -> Iterator[str]:
     yield move.difference
+    if _number_in_case(move, win) > win.illegal_move:
+        yield f"The cause is move {win.illegal_move}, whose effect has only now become visible."
     if win.hides_rule:
         return
     if win.hunted_bug:  # Repeat the words of the rule that the student has chosen.
@@ -173,12 +190,14 @@ def _loss(run: ContinuationSession) -> str:
 
 def _tickets(changed: ContinuationSession, raft: Moment) -> Iterator[str]:
     """Yield a sentence for each passenger whose ticket has another fate in Raft's run."""
-    holders = {receipt.passenger for receipt in receipts_at(raft)}
+    results = {receipt.passenger: receipt.result for receipt in receipts_at(raft)}
     end = changed.moment
     lost = lost_bookings(end, changed.checker.violations_at(end.branch, end.count))
     tickets = {receipt.passenger: receipt for receipt in receipts_at(end) if receipt.passenger}
     for passenger, ticket in tickets.items():
-        if passenger not in holders:
+        if passenger not in results:
             yield f"No ticket was ever issued to {passenger}."
+        elif ticket.command in lost and results[passenger] != ticket.result:
+            yield f"{passenger} gets {results[passenger]} instead."
         elif ticket.command in lost:
             yield f"{passenger} keeps {ticket_words(passenger)}."

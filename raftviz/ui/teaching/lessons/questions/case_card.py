@@ -199,6 +199,7 @@ class CaseCard(QuestionCard):
         mark, move = self._mark, self.selected
         if move is not None and (rule := mark.value) is not None:
             mark.value = None
+            self.moves.setFocus()  # Qt would pass the focus of the disabled button to any other one.
             self._lessons.steps.answer(self._case.value_of(Accusation(move, int(rule))))
 
     def _show_selected(self) -> None:
