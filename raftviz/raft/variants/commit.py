@@ -12,7 +12,7 @@ from raftviz.raft.variants.variant import Extension, Liveness, replaces
     "§5.3",
     "A follower commits entries that may differ from the leader's entries",
     "state_machine_safety",
-    lesson="unchecked-entries",
+    lesson="repairing-a-follower",
 )
 def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
     """Correct: a follower commits only entries up to the last entry of the leader's request.
@@ -35,7 +35,7 @@ def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: in
     safety=False,
     unsafe_if=Extension.MEMBERS,
     counts_like="commits: 2 * copies >= servers and entryTerm == currentTerm",
-    lesson="four-servers",
+    lesson="replicating-a-command",
 )
 def even_majority(leader: Leader, configuration: Configuration) -> int:
     """Correct: to commit an entry, a leader must count more than half of the servers, such as 3 of 4.

@@ -66,7 +66,7 @@ def votes_counted_not_set(
     "§5.2",
     "Half of the votes are enough to become the leader",
     "election_safety",
-    lesson="four-servers",
+    lesson="a-leader-falls",
     counts_like="wins: 2 * votes >= servers and (votes > 1 or servers == 1)",
 )
 def half_of_votes_wins(voters: Collection[int], configuration: Configuration) -> bool:

@@ -39,7 +39,7 @@ def next_index_is_len(log: Log) -> int:
     "§5.3",
     "The leader counts entries that no follower has confirmed",
     "state_machine_safety",
-    lesson="sent-and-stored",
+    lesson="replicating-a-command",
 )
 def count_next_index(leader: Leader, configuration: Configuration) -> int:
     """Correct: when the leader counts the copies of an entry, it counts only confirmed copies.
@@ -61,7 +61,7 @@ def count_next_index(leader: Leader, configuration: Configuration) -> int:
     "§5.3",
     "A response also confirms entries that were added later",
     "state_machine_safety",
-    lesson="sent-and-stored",
+    lesson="replicating-a-command",
 )
 def match_is_current_len(server: Server, match_index: int, response: AppendEntriesResponse) -> int:  # noqa: ARG001 - same signature as the rule
     """Correct: a leader counts only those copies of an entry that followers have confirmed.
@@ -99,7 +99,7 @@ def stale_term_accepted(current_term: int, leader_term: int) -> bool:  # noqa: A
     "§5.3",
     "A follower deletes all entries after those in the request",
     "leader_completeness",
-    lesson="late-copies",
+    lesson="repairing-a-follower",
 )
 def unconditional_truncate(log: Log, entries: tuple[Entry, ...]) -> Log:
     """Correct: a follower deletes entries only if they conflict with the leader's entries.

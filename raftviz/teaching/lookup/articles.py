@@ -18,7 +18,6 @@ from raftviz.resources import asset_path
 from raftviz.teaching.lessons.markup.markdown import markdown, text_of, without_markup
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS
 
 GROUPS = {
     "Logs": "Whiteboard",
@@ -123,7 +122,7 @@ def scenario_articles() -> Iterator[Article]:
 
 def lesson_article(lesson: Lesson, *, hides_summary: bool) -> Article:
     """Return a lesson with its summary. A puzzle or a test has only its title."""
-    is_puzzle = lesson.is_challenge or lesson.candidates or lesson.part == BUG_HUNTS
+    is_puzzle = lesson.is_challenge or lesson.hides_bug
     last, name, title = lesson.steps[-1], lesson.name, lesson.title
     is_shown = last.title == "Summary" and not (hides_summary or is_puzzle or lesson.is_test)
     tokens = markdown().parse("\n\n".join(block.text for block in last.all(Prose) if is_shown))

@@ -210,6 +210,8 @@ class Lesson:
     """The bugs from which raftviz chooses one for each student. Empty if the lesson hides no bug."""
     hidden_variant: str = ""
     """The bug that this student must find, or an empty text."""
+    hides_bug: bool = attrs.field(default=False, repr=False)
+    """Whether students must find a bug, as in a case or a hunt. The bug can be the same for all students."""
     rules: ChallengeRules | None = None
     """The rules of a challenge, or None for a normal lesson."""
     links: Mapping[tuple[str, str], int] = attrs.field(factory=dict)

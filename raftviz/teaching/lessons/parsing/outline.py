@@ -274,8 +274,8 @@ def name_of(path: Path) -> str:
     return re.sub(r"^\d+-", "", path.stem)
 
 
-BUG_HUNTS, FURTHER_TOPICS = "Find the bug", "Think further"
-_OPTIONAL_PARTS = (BUG_HUNTS, FURTHER_TOPICS)
+CASES, BUG_HUNTS, FURTHER_TOPICS = "Find the wrong move", "Find the bug", "Think further"
+_OPTIONAL_PARTS = (CASES, BUG_HUNTS, FURTHER_TOPICS)
 
 
 ListPlace = tuple[int, bool, bool, str]
@@ -310,7 +310,7 @@ class LessonSummary:
     counts_moves: bool = False
     """See ``ChallengeRules``."""
     needs: str = ""
-    """For a hunt, the name of the last lesson that teaches a rule which the hunt needs."""
+    """For a case or a hunt, the name of the last lesson that teaches a rule which it needs."""
     former_links: tuple[str, ...] = ()
     """Links such as ``lesson#step`` to steps that have moved here. Unlike ``former_names``, they share no progress."""
 

@@ -81,6 +81,7 @@ from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
 from raftviz.teaching.lessons.parsing.idea_parser import read_idea
 from raftviz.teaching.lessons.parsing.label_parser import LABEL_FORM, read_labels, split_labels
 from raftviz.teaching.lessons.parsing.outline import (
+    BUG_HUNTS,
     QUESTION_ID,
     STEP_ID,
     FrontMatter,
@@ -153,6 +154,7 @@ def read_lesson(
     _check_ids("step", named, STEP_ID)
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
     passengers = booked_names(text)
+    is_hunt = bool(candidates) or head.part == BUG_HUNTS or head.has("needs")
     return Lesson(
         name=name,
         title=head.title,
@@ -169,6 +171,7 @@ def read_lesson(
         former_names=head.former_names,
         candidates=candidates,
         hidden_variant=hidden,
+        hides_bug=is_hunt or any(step.case for step in steps),
         rules=read_rules(head, steps),
         links=reader.links,
         new_servers=reader.draft.new_servers,

@@ -21,6 +21,9 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import (
+    BUG_HUNTS,
+    CASES,
+    FURTHER_TOPICS,
     LessonSummary,
     lesson_numbers,
     lesson_summary,
@@ -114,15 +117,29 @@ def final_test_item(store: ProgressStore, number: int) -> CourseItem:
     return course_item(store, ids_of_test(number), title_of_test(number), MINUTES)
 
 
+def unlisted_hunts(store: ProgressStore, summaries: Iterable[LessonSummary]) -> set[str]:
+    """Return the names of the hunts that the student has not begun. They open only by name."""
+    return {
+        hunt.name
+        for hunt in summaries
+        if hunt.part == BUG_HUNTS
+        and store.standing(hunt.ids) == LessonProgress()
+        and not store.shown_steps(hunt.ids)
+    }
+
+
 class Course:
     """The lessons that come with raftviz, with the progress of the current student.
 
     The lessons in a teacher's ``folders`` belong to no chapter, but they can be the next step.
+    The course has only those hunts that the student has begun.
     """
 
     def __init__(self, store: ProgressStore, folders: Sequence[Path] = ()) -> None:
         self._store, self._folders = store, folders
-        self._shipped = shipped_summaries()
+        summaries = shipped_summaries()
+        self._unlisted = unlisted_hunts(store, summaries)
+        self._shipped = [found for found in summaries if found.name not in self._unlisted]
         self._numbers = lesson_numbers(self._shipped)
         self.lessons = [self._item(found) for found in self._shipped if found.name in self._numbers]
         """The numbered lessons. All others are optional."""
@@ -142,9 +159,11 @@ class Course:
 
     @property
     def needed_lessons(self) -> dict[str, CourseItem]:
-        """The lesson that each hunt needs, by the name of the hunt."""
+        """The lesson that each case or hunt needs, by the name of the case or hunt."""
         lessons = {item.ids.name: item for item in self.lessons}
-        return {hunt.name: lessons[hunt.needs] for hunt in self._shipped if hunt.needs in lessons}
+        return {
+            found.name: lessons[found.needs] for found in self._shipped if found.needs in lessons
+        }
 
     def next_step(self, last_opened: str, *, is_leaving: bool = False) -> CourseItem | None:
         """Return what the student should do next, or None if nothing is left.
@@ -153,11 +172,14 @@ class Course:
         If the student has opened something else since, prefer a lesson that the student has begun.
         """
         last = self._item_of(last_opened)
+        if last is not None and last.ids.name in self._unlisted:
+            last = None
         if last is not None and not (is_leaving or last.has_reached_end):
             return last
         name = last.ids.name if last else ""
         first = map(self._item, self._successors(name)) if last else self._begun()
-        wanted = chain(first, self.lessons, map(self._item, self._shipped))
+        rest = sorted(self._shipped, key=lambda found: found.part == FURTHER_TOPICS)
+        wanted = chain(first, self.lessons, map(self._item, rest))
         return next(
             (item for item in wanted if not item.is_finished and item.ids.name != name), None
         )
@@ -176,7 +198,7 @@ class Course:
         A student who has finished this chapter's last lesson gets later lessons before other chapters' challenges.
         """
         files = (path for folder in self._folders for path in folder.glob("*.md"))
-        taken = {found.name for found in self._shipped}
+        taken = {found.name for found in self._shipped} | self._unlisted
         own = [found for found in map(_own_lesson, files) if found and found.name not in taken]
         listed = sorted([*self._shipped, *own], key=lambda found: found.place)
         at = next((at for at, found in enumerate(listed) if found.name == name), None)
@@ -193,6 +215,8 @@ class Course:
             follows_course = earlier and self._item(earlier[-1]).has_reached_end
             coming = [found for found in lessons if follows_course and found.name in self._numbers]
             return chapter + coming + challenges
+        if last.part == BUG_HUNTS and last not in own:
+            return (found for found in lessons if found.part in (BUG_HUNTS, CASES))
         if name in self._numbers:
             return (found for found in lessons if found.name in self._numbers or found in own)
         return lessons

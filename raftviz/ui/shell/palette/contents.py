@@ -17,6 +17,8 @@ from raftviz.core.session.edits import next_bookmark
 from raftviz.files.scenario_files import read_text
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.course import unlisted_hunts
 from raftviz.teaching.lookup import articles
 from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -95,7 +97,8 @@ def searchable_articles(context: AppContext) -> Iterator[Iterable[Article]]:
     for path in catalog.lessons_in(catalog.shipped_folder()):
         catalog.read_listed_file(path)  # fills the cache for ``known_lessons``
         yield ()
-    known = list(lessons.known_lessons())
+    unlisted = unlisted_hunts(lessons.progress.store, shipped_summaries())
+    known = [lesson for lesson in lessons.known_lessons() if lesson.name not in unlisted]
     yield articles.glossary_articles(() if is_asked else known)
     if not is_asked:
         yield articles.question_articles()

@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, o
 from raftviz.teaching.lessons.library.source import weekly_bug_source
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, FURTHER_TOPICS
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, FURTHER_TOPICS
 from raftviz.teaching.lessons.progress.course import (
     Course,
     CourseItem,
@@ -41,7 +41,10 @@ from raftviz.ui.teaching.lessons.menus.students import Students
 
 _COURSE = LEARN, "Learn Raft"
 
-_TOPICS = {BUG_HUNTS: "Typical mistakes in code", FURTHER_TOPICS: "Go beyond the course"}
+_TOPICS = {
+    CASES: "In each of these runs, one move breaks a rule of Raft",
+    FURTHER_TOPICS: "Go beyond the course",
+}
 """The optional chapters, which have their own sheets."""
 
 
@@ -72,16 +75,17 @@ class LessonSheets:
                 [self._row(item, following) for item in items if item.is_challenge],
             )
             for title, items in chapters.items()
-            if title not in _TOPICS
+            if title not in (*_TOPICS, BUG_HUNTS)
         ]
         due = sum(rule.mastery is Mastery.DUE for rule in standings(store, time.time()).values())
         practice = f"{counted(due, 'rule')} to repeat" if due else "Rounds and puzzles"
-        first = min((item.number for item in course.needed_lessons.values()), default=1)
-        hunts = f"{counted(len(chapters[BUG_HUNTS]), 'hunt')}, from lesson {first} on"
+        cases, needed = chapters[CASES], course.needed_lessons
+        first = min((needed[case.name].number for case in cases if case.name in needed), default=1)
+        invitation = f"{counted(len(cases), 'case')}, from lesson {first} on"
         further = _TOPICS[FURTHER_TOPICS]
         entrances = (
             (PRACTICE, "Practice", practice),
-            (BUG_HUNTS, BUG_HUNTS, _progress_text(chapters[BUG_HUNTS]) or hunts),
+            (CASES, CASES, _progress_text(cases + chapters.get(BUG_HUNTS, [])) or invitation),
             (FURTHER_TOPICS, FURTHER_TOPICS, _progress_text(chapters[FURTHER_TOPICS]) or further),
             (TESTS, "Test yourself", "Final test, bug of the week"),
         )
@@ -110,17 +114,27 @@ class LessonSheets:
 
     def _optional(self, title: str) -> HomeSheet:
         sheet = HomeSheet(title, title, _TOPICS[title], self._wanted, _COURSE)
-        course, tiles = Course(self._progress.store), []
-        for item in course.chapters[title]:
-            tiles.append(tile := self._tile(_read(item)))
-            if needed := course.needed_lessons.get(item.name):
-                needs = f"Needs lesson {needed.numbered_title}"
-                tile.about.setText(needs)
-                tile.setAccessibleDescription(f"{needs}. {item.state}")
-            if not item.is_finished:
-                sheet.main_button = sheet.main_button or tile
-        sheet.add_section("", tiles)
+        course = Course(self._progress.store)
+        chapters, needed = course.chapters, course.needed_lessons
+        sections = {"": chapters[title]}
+        if title == CASES and BUG_HUNTS in chapters:
+            sections[f"{BUG_HUNTS}: the hunts that you have begun"] = chapters[BUG_HUNTS]
+        for heading, items in sections.items():
+            tiles = [self._optional_tile(item, needed.get(item.name)) for item in items]
+            for item, tile in zip(items, tiles, strict=True):
+                if not item.is_finished:
+                    sheet.main_button = sheet.main_button or tile
+            sheet.add_section(heading, tiles)
         return sheet
+
+    def _optional_tile(self, item: CourseItem, needed: CourseItem | None) -> Tile:
+        """Return a tile. If it needs a lesson, it omits its topics, which would reveal its bug."""
+        tile = self._tile(lesson := _read(item))
+        if needed is not None:
+            needs = f"Needs lesson {needed.numbered_title}"
+            tile.about.setText(f"{lesson.about}\n{needs}".strip())
+            tile.setAccessibleDescription(f"{lesson.about} {needs}. {item.state}".strip())
+        return tile
 
     def _tests(self) -> HomeSheet:
         context, wanted = self._context, self._wanted

@@ -70,13 +70,10 @@ class TaskWatcher(QObject):
 
     @property
     def _student_starts_clock(self) -> bool:
-        from raftviz.teaching.lessons.parsing import outline  # noqa: PLC0415 - slow to import
-
         run = self._run
         if run is None or run.session.is_on_whiteboard or not run.current.current_tasks:
             return False
-        lesson = run.lesson
-        return lesson.is_challenge or bool(lesson.candidates) or lesson.part == outline.BUG_HUNTS
+        return run.lesson.is_challenge or run.lesson.hides_bug
 
     @property
     def _effects_wait(self) -> bool:
