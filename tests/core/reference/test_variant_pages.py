@@ -26,6 +26,7 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.library.catalog import all_lessons
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, FURTHER_TOPICS, shipped_summaries
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import rules_lines
 from raftviz.ui.stage.ring.frames import cluster_picture
@@ -82,13 +83,18 @@ def test_linked_lessons_exist_and_bug_lessons_link_back() -> None:
     assert {*lesson_of.values()} - {""} <= there.keys()
     for name, lesson in there.items():
         assert lesson is not None
-        if lesson.part == "Find the bug" and not lesson.candidates:
+        if lesson.part == FURTHER_TOPICS and lesson.hides_bug and not lesson.candidates:
             variants = {variant for variant, about in lesson_of.items() if about == name}
             linked = {
                 link.partition("variant:")[2] for _, link in lesson.links if "variant:" in link
             }
             assert linked
             assert linked <= variants
+
+
+def test_no_bug_links_to_a_hunt_that_the_course_does_not_list() -> None:
+    hunts = {found.name for found in shipped_summaries() if found.part == BUG_HUNTS}
+    assert [name for name, variant in VARIANTS.items() if variant.lesson in hunts] == []
 
 
 def test_an_unknown_variant_of_a_recording_is_shown_by_name() -> None:

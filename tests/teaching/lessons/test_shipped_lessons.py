@@ -4,7 +4,7 @@ The lesson checker tries ten seeds for a lesson without a seed, which takes abou
 """
 
 from collections.abc import Iterator
-from itertools import chain
+from itertools import chain, groupby
 from random import Random
 
 import pytest
@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.library.catalog import (
 from raftviz.teaching.lessons.model.blocks import MeasurementTask, Task
 from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
-from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_summaries
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.random_runs import runs
@@ -60,14 +60,17 @@ def _lessons(*, challenges: bool) -> list[LessonFile]:
 
 @pytest.mark.long
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
-def test_the_included_lessons_have_a_normal_length_and_at_least_two_tasks(
+def test_the_included_lessons_have_a_normal_length_and_two_tasks_or_a_case(
     found: LessonFile,
 ) -> None:
     lesson = found.lesson
     assert lesson is not None
     assert find_warnings(lesson) == []
     assert 5 <= lesson.minutes <= 15
-    assert sum(len(step.tasks) for step in lesson.steps) >= 2
+    if lesson.part == CASES:
+        assert any(step.case for step in lesson.steps)
+    else:
+        assert sum(len(step.tasks) for step in lesson.steps) >= 2
 
 
 @pytest.mark.slow
@@ -174,9 +177,20 @@ def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -
 
 def test_the_lessons_except_the_hunts_have_the_same_order_as_their_files() -> None:
     lessons = [found.lesson for found in SHIPPED if not found.lesson.is_challenge]
-    orders = [lesson.order for lesson in lessons if lesson.part != "Find the bug"]
+    orders = [lesson.order for lesson in lessons if lesson.part == CASES or not lesson.hides_bug]
     assert orders == sorted(orders)
     assert len({lesson.order for lesson in lessons}) == len(lessons)
+
+
+def test_the_lessons_of_a_chapter_stand_together() -> None:
+    parts = [part for part, _ in groupby(found.part for found in shipped_summaries())]
+    assert len(parts) == len(set(parts))
+
+
+def test_no_lesson_links_to_a_hunt_that_the_course_does_not_list() -> None:
+    hunts = {f"lesson:{found.name}" for found in SHIPPED if found.lesson.part == BUG_HUNTS}
+    links = {link.partition("#")[0] for found in SHIPPED for _, link in found.lesson.links}
+    assert links & hunts == set()
 
 
 def test_the_summary_of_each_lesson_matches_the_lesson() -> None:

@@ -10,6 +10,7 @@ from raftviz.core.reference.glossary import words_in
 from raftviz.core.reference.questions import raft_questions
 from raftviz.core.reference.rulebook import RULES
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lookup.articles import (
     Article,
     bug_articles,
@@ -18,6 +19,7 @@ from raftviz.teaching.lookup.articles import (
     question_articles,
 )
 from raftviz.teaching.lookup.index import ArticleIndex
+from tests.course import SAMPLES
 
 
 @pytest.fixture(scope="module")
@@ -119,6 +121,13 @@ def test_a_question_in_other_words_finds_its_rule(typed: str, rule: str) -> None
 @pytest.mark.parametrize("name", ["off-by-one", "two-leaders", "leaderless"])
 def test_a_puzzle_is_found_only_by_its_title(name: str) -> None:
     lesson = read_file(find_lesson(name))
+    assert lesson_article(lesson, hides_summary=False).text == lesson.title
+
+
+def test_the_summary_of_a_case_is_not_quoted() -> None:
+    text = next(SAMPLES.glob("57-*.md")).read_text(encoding="utf-8")
+    own = text.replace("needs: who-may-lead\n", "") + "\n# Summary\n\n- The culprit.\n"
+    lesson = read_lesson(own, "own")
     assert lesson_article(lesson, hides_summary=False).text == lesson.title
 
 

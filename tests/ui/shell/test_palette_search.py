@@ -19,6 +19,7 @@ from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.shell.palette.ranking import NEAREST_QUESTIONS
 from raftviz.ui.teaching.help.guides_panel import ANSWERS_WAIT, GuidesView
 from raftviz.ui.teaching.home.controller import HomeController
+from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.shell.palette_rows import rows
 from tests.ui.teaching.homework.later_assignment import receive
 from tests.ui.user import Person, SharedWindow
@@ -63,6 +64,13 @@ def finds_summary(person: Person) -> bool:
 def watch(person: Person, typed: str) -> None:
     opened = search(person, typed)
     opened.watch_button.click()
+
+
+@pytest.mark.parametrize("steps", [0, 1])
+def test_a_hunt_is_found_only_after_the_student_has_begun_it(person: Person, steps: int) -> None:
+    complete_steps(person.window.lessons.progress.store, "a-wrong-balance", steps)
+    found = {article.target for article in search(person, "A wrong balance").results}
+    assert ("a-wrong-balance" in found) is bool(steps)
 
 
 def test_home_has_a_button_that_searches(person: Person) -> None:

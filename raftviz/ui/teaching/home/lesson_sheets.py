@@ -131,7 +131,10 @@ class LessonSheets:
         """Return a tile. If it needs a lesson, it omits its topics, which would reveal its bug."""
         tile = self._tile(lesson := _read(item))
         if needed is not None:
-            needs = f"Needs lesson {needed.numbered_title}"
+            # The title of the lesson could name the rule that a case breaks.
+            needs = (
+                f"Needs lesson {needed.number if lesson.part == CASES else needed.numbered_title}"
+            )
             tile.about.setText(f"{lesson.about}\n{needs}".strip())
             tile.setAccessibleDescription(f"{lesson.about} {needs}. {item.state}".strip())
         return tile

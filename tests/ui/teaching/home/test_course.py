@@ -2,15 +2,24 @@
 
 import subprocess
 import sys
+from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
 
 from raftviz.teaching.lessons.library.catalog import find_lesson
+from raftviz.teaching.lessons.model.evidence import LessonMove
+from raftviz.teaching.lessons.parsing.outline import (
+    BUG_HUNTS,
+    CASES,
+    FURTHER_TOPICS,
+    shipped_summaries,
+)
 from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.teaching.lessons.sample_lessons import CRASH, HEAD, complete_steps
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD, complete_steps, shipped_ids
 
 
 def suggested(store: ProgressStore, last_opened: object = "") -> tuple[str, int]:
@@ -18,11 +27,85 @@ def suggested(store: ProgressStore, last_opened: object = "") -> tuple[str, int]
     return item.name, item.step
 
 
+def names_in(part: str) -> list[str]:
+    return [found.name for found in shipped_summaries() if found.part == part]
+
+
+def listed_hunts(store: ProgressStore) -> list[str]:
+    return [item.name for item in Course(store).chapters.get(BUG_HUNTS, [])]
+
+
+def having_finished(names: Iterable[str]) -> ProgressStore:
+    store = ProgressStore()
+    for name in names:
+        store.step_done(name, FINISHED)
+    return store
+
+
 @pytest.mark.usefixtures("shipped")
 def test_the_hunts_have_their_order_and_each_needs_a_lesson() -> None:
+    course = Course(having_finished(names_in(BUG_HUNTS)))
+    needed = [course.needed_lessons[hunt.name].number for hunt in course.chapters[BUG_HUNTS]]
+    assert needed == [11, 11, 13, 8, 8, 8, 8, 11, 8, 7, 10]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_each_of_the_ten_cases_needs_a_lesson() -> None:
     course = Course(ProgressStore())
-    needed = [course.needed_lessons[hunt.name].number for hunt in course.chapters["Find the bug"]]
-    assert needed == [11, 11, 9, 13, 9, 9, 8, 8, 8, 8, 11, 8, 7, 10]
+    assert [case.name in course.needed_lessons for case in course.chapters[CASES]] == [True] * 10
+
+
+def test_the_hunts_about_progress_are_further_topics() -> None:
+    assert names_in(FURTHER_TOPICS)[-3:] == ["no-new-leader", "off-by-one", "election-timer"]
+
+
+def test_a_new_student_has_no_hunts() -> None:
+    assert listed_hunts(ProgressStore()) == []
+
+
+def test_a_finished_step_lists_its_hunt() -> None:
+    store = ProgressStore()
+    complete_steps(store, "late-copies")
+    assert listed_hunts(store) == ["late-copies"]
+
+
+def test_an_answer_lists_its_hunt() -> None:
+    store = ProgressStore()
+    store.answered("late-copies", "a-question", right=False)
+    assert listed_hunts(store) == ["late-copies"]
+
+
+def test_a_hunt_that_the_student_has_left_in_its_first_step_is_listed() -> None:
+    store, step = ProgressStore(), shipped_ids("late-copies").steps[0]
+    place = LessonPlace(step, 0, (), LessonMove("observe", 0), 0, (), (), (), ())
+    store.set_place("late-copies", "an edition", place)
+    assert listed_hunts(store) == ["late-copies"]
+
+
+def test_a_begun_hunt_continues() -> None:
+    store = ProgressStore()
+    complete_steps(store, "late-copies", 2)
+    assert suggested(store) == ("late-copies", 2)
+
+
+def test_a_hunt_that_another_student_has_opened_is_not_suggested() -> None:
+    assert suggested(ProgressStore(), find_lesson("late-copies")) == ("why-agree", 0)
+
+
+def test_after_a_finished_hunt_the_cases_follow() -> None:
+    store = having_finished(["late-copies"])
+    assert suggested(store, find_lesson("late-copies")) == (names_in(CASES)[0], 0)
+
+
+def test_after_all_lessons_and_challenges_the_cases_follow() -> None:
+    course = Course(ProgressStore())
+    store = having_finished(item.name for item in course.lessons + course.challenges)
+    assert suggested(store, find_lesson(course.lessons[-1].name)) == (names_in(CASES)[0], 0)
+
+
+def test_nothing_is_suggested_if_only_hunts_are_left() -> None:
+    store = having_finished(found.name for found in shipped_summaries() if found.part != BUG_HUNTS)
+    assert Course(store).next_step("") is None
 
 
 def test_a_new_student_starts_with_the_first_lesson() -> None:

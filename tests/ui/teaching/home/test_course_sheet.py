@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_summaries
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.ui.shell.lesson_view.bars import LessonBar
@@ -25,7 +25,8 @@ def person(shared_window: SharedWindow) -> Person:
 def test_each_lesson_and_challenge_can_be_opened_from_the_start(person: Person) -> None:
     buttons = person.home("learn")
     for found in shipped_summaries():
-        assert (buttons.get(found.part) or buttons[found.name]).isEnabled()
+        if found.part != BUG_HUNTS:
+            assert (buttons.get(found.part) or buttons[found.name]).isEnabled()
 
 
 def test_a_finished_lesson_shows_its_score(person: Person) -> None:
@@ -85,8 +86,26 @@ def test_with_everything_finished_there_is_no_next_step(person: Person) -> None:
     assert "main" not in person.home("learn")
 
 
+def test_a_case_names_only_the_number_of_the_lesson_that_it_needs(person: Person) -> None:
+    case = next(found for found in shipped_summaries() if found.part == CASES)
+    assert person.home(CASES)[case.name].about.text() == "Needs lesson 9"
+
+
 def test_a_hunt_names_the_lesson_that_it_needs(person: Person) -> None:
-    assert person.home("Find the bug")["two-leaders"].about.text().startswith("Needs lesson 11")
+    complete_steps(person.window.lessons.progress.store, "two-leaders")
+    assert person.home(CASES)["two-leaders"].about.text().startswith("Needs lesson 11 · ")
+
+
+def test_only_a_begun_hunt_is_listed_below_the_cases(person: Person) -> None:
+    complete_steps(person.window.lessons.progress.store, "two-leaders")
+    hunts = {found.name for found in shipped_summaries() if found.part == BUG_HUNTS}
+    assert hunts & person.home(CASES).keys() == {"two-leaders"}
+
+
+def test_a_finished_hunt_counts_with_the_cases(person: Person) -> None:
+    person.window.lessons.progress.store.step_done("two-leaders", FINISHED)
+    cases = sum(found.part == CASES for found in shipped_summaries())
+    assert person.home("learn")[CASES].about.text() == f"1 of {cases + 1} finished"
 
 
 def test_practice_shows_its_puzzles_without_scrolling(person: Person) -> None:
@@ -107,4 +126,4 @@ def test_home_counts_the_solved_challenges(person: Person) -> None:
 def test_each_further_lesson_shows_its_sentence(person: Person) -> None:
     tiles = person.home("Think further")
     for name in (found.name for found in shipped_summaries() if found.part == "Think further"):
-        assert tiles[name].about.text() == read_file(find_lesson(name)).about != ""
+        assert tiles[name].about.text().splitlines()[0] == read_file(find_lesson(name)).about != ""

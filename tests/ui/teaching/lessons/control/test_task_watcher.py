@@ -68,6 +68,7 @@ def test_a_detour_is_undone_and_a_good_action_plays_on(
     [
         ("told-too-early", "when-to-say-done", [Crash(4), Crash(3)]),
         ("no-new-leader", "keep-the-cluster-without-a-leader", [Crash(1), Restart(5)]),
+        ("off-by-one", "the-fix", [Crash(3)]),
         ("repair", "four-things-are-broken", [Restart(1), Restart(2), Restart(3)]),
     ],
 )
