@@ -172,6 +172,7 @@ NOT_FOR_USERS = {
     "teaching.lessons.progress.evidence_replay.MAX_MOVES",
     "teaching.lessons.progress.resuming.MAX_WAY_EVENTS",
     "teaching.lessons.running.attempts._MOST_LINES",
+    "teaching.lessons.running.case_words._MOST_REASONS",
     "teaching.lessons.running.correct_answer.MAX_EVENTS",
     "teaching.lessons.running.misjudged_election._MOST_TIMEOUTS",
     "teaching.lessons.running.move_search.MOST_EVENTS",

@@ -216,7 +216,9 @@ def lesson_conclusions(lesson: Lesson) -> list[object]:
             run.begin(number)
         solving = run.solving(step)
         while True:
-            if run.current.question is not None and (number, run.current.block_index) not in asked:
+            # A case shows its harm, and so also what is committed.
+            asks = run.current.question is not None and run.current.question is not run.current.case
+            if asks and (number, run.current.block_index) not in asked:
                 asked.add((number, run.current.block_index))
                 found += run_conclusions(run)
             if next(solving, True):
