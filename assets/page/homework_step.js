@@ -53,10 +53,26 @@ class StepView {
     this.later = button("button.later", links.later, "Answer later");
     const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
     const lesson = element("section.card.lesson", this.textCard, this.sentence, element("div.row", back, this.later, this.main));
-    $("main").replaceChildren(...(this.parts[0].rest ? [this.stage.node, lesson] : [lesson]));
+    const isCase = Boolean(this.parts[0].question?.moves);
+    $("main").replaceChildren(...(this.parts[0].rest || isCase ? [this.stage.node, lesson] : [lesson]));
     const answered = this.parts.findLastIndex((part) => this.answerTo(part) !== undefined);
-    if (answered < 0) this.open(0);
+    if (isCase) this.showCase();
+    else if (answered < 0) this.open(0);
     else this.play(answered, false);
+  }
+
+  /** A case is the only work of its step. Only its first accusation is stored. */
+  showCase() {
+    const { student, store, links } = this;
+    const [{ question, texts: before }, ...later] = this.parts;
+    const show = (column, isSolved) => {
+      this.textCard.replaceChildren(element("h2", this.step.title), column, proofLines([...this.earlierProof, ...(isSolved ? this.step.proof : [])]));
+      this.later.hidden = !links.later || isSolved;
+      this.offer(links.nextText, isSolved && links.next);
+    };
+    const onAccusation = (value) => store.answer(student, question.key, value);
+    const page = { before, after: later.flatMap((part) => part.texts), show, onAccusation };
+    new CaseView(this.stage, question, store.caseProgress(student, question.key), page).show();
   }
 
   answerTo({ question }) {

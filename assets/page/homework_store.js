@@ -5,6 +5,7 @@ class AnswerStore {
     this.prefix = `raftviz-homework/${data.id}/`;
     this.onFailure = onFailure;
     this.unstored = new Map();
+    this.cases = new Map();
     this.attempt(() => {
       localStorage.setItem(this.prefix, " ".repeat(10000));
       localStorage.removeItem(this.prefix);
@@ -73,6 +74,13 @@ class AnswerStore {
     if (key === this.keyOf(id)) return;
     this.unstored.delete(key);
     if (isStored) localStorage.removeItem(key);
+  }
+
+  /** Return a student's work on a case. After a reload, only the first accusation is left of it. */
+  caseProgress(student, key) {
+    const [name, first] = [`${this.keyOf(student.id)}/${key}`, student.answers[key]];
+    if (!this.cases.get(name)?.tries.length) this.cases.set(name, { tries: first === undefined ? [] : [first] });
+    return this.cases.get(name);
   }
 
   /** Store an answer, unless the question already has one. */

@@ -628,6 +628,18 @@
     main.focus({ preventScroll: true });
   }
 
+  /** A case replaces the run of its step. */
+  function showCase() {
+    const text = element("div");
+    ownStage = new PictureStage(element("section.card.own-stage"));
+    $("main").replaceChildren(ownStage.node, element("section.card.own-column", text));
+    const show = (column, isSolved) => {
+      slide.isFinished = isSolved;
+      text.replaceChildren(column, proofSoFar());
+    };
+    new CaseView(ownStage, slide.case, (slide.progress ??= { tries: [] }), { ...slide.case, show }).show();
+  }
+
   function questionCard(passage) {
     const { answer, choices } = passage;
     if (answer !== undefined) return answerCard(passage);
@@ -730,6 +742,11 @@
     return opened ? "" : element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
   }
 
+  function proofSoFar() {
+    const finished = data.slides.slice(0, $("slide").selectedIndex + 1).filter((step) => step.isFinished && step.lesson === slide.lesson);
+    return proofLines(finished.flatMap((step) => step.proof));
+  }
+
   function showColumn() {
     const next = barrier();
     const texts = slide.passages.filter((passage) => passage.isRevealed && passage.line);
@@ -749,10 +766,9 @@
       return text.work ? element("p.work.done", `${TICK} ${text.line}`) : element("div.narration", prose(text.text));
     });
     const way = opened ? element("p", button("button.read-on", () => restAt(opened.from), "Return")) : "";
-    const finished = data.slides.slice(0, $("slide").selectedIndex + 1).filter((step) => step.isFinished && step.lesson === slide.lesson);
     const hadFocus = textCard.contains(document.activeElement);
     const lines = foldedLines(texts.filter((text) => !unfolded.includes(text)), reopen);
-    textCard.replaceChildren(lines, ...sections, way, next ? openWork(next) : "", panes[0].band, proofLines(finished.flatMap((step) => step.proof)));
+    textCard.replaceChildren(lines, ...sections, way, next ? openWork(next) : "", panes[0].band, proofSoFar());
     if (hadFocus) (textCard.querySelector(".read-on") ?? textCard).focus({ preventScroll: true });
   }
 
@@ -1001,7 +1017,8 @@
     moveTo(0, only, 0);
     showStory();
     resize();
-    if (question() && unseenStory(question())) playOwnStory(question());
+    if (slide.case) showCase();
+    else if (question() && unseenStory(question())) playOwnStory(question());
   }
 
   const toggle = () => (playing ? go(time, panes[0], panes[0].count) : play());
@@ -1055,11 +1072,12 @@
 
   showPage();
   open(0);
-  darkness.onchange = onresize = resize;
+  onresize = resize;
+  darkness.onchange = () => (slide.case ? showSlide(slide) : resize());
   // A frame, as in a notebook, can get its first size after this script has run. Chromium then sends no resize event.
   if (!$("page").clientWidth) {
     const observer = new ResizeObserver(() => $("page").clientWidth && (observer.disconnect(), resize()));
     observer.observe($("page"));
   }
-  if (!slide.passages.length && !stillness.matches && !forkHere()) play();
+  if (!slide.passages.length && !slide.case && !stillness.matches && !forkHere()) play();
 })();

@@ -45,7 +45,7 @@ class QuestionVersion:
     id: str
     step: int
     text: str
-    choices: Annotated[tuple[Choice, ...], msgspec.Meta(max_length=50)]
+    choices: Annotated[tuple[Choice, ...], msgspec.Meta(max_length=100)]
     answer: str = ""
     rewordings: tuple[tuple[str, str], ...] = ()
     """Pairs of a text of this version and a later text that the teacher has called the same."""

@@ -6,6 +6,7 @@ like all others.
 
 Such an assignment has the same rules on the page and in the window. Tasks give no points, and *Play* does them.
 Each question is asked once, and its result follows at once. Only the questions of a test can be put off.
+A case stays open after a wrong accusation, but only the first one counts.
 """
 
 from collections.abc import Iterable, Iterator

@@ -13,6 +13,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.sentences import Text
+from raftviz.teaching.lessons.model.cases import CaseMove
 from raftviz.teaching.lessons.running.open_questions import continued_question
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -81,6 +82,13 @@ def part_pictures(run: LessonRun, part: StepPart) -> Iterator[PictureSide]:
         yield _picture(session, moment, NO_STOP_CONTEXT if answer else StopContext(since=first))
 
 
+def move_picture(session: Session, move: CaseMove, end: Moment) -> PictureSide:
+    """Return the stage after a move of a case that is open at the moment ``end``. It has no sentence."""
+    moment = attrs.evolve(end, count=move.end, time_us=end.branch.time_at(move.end))
+    picture = _picture(session, with_diagram(moment, None), StopContext(since=move.first))
+    return attrs.evolve(picture, phrase="", is_violation=False)
+
+
 def _context_at(position: WalkPosition) -> StopContext:
     return stop_context_of(position.state.current, position.moment)
 
@@ -90,5 +98,5 @@ def _picture(
 ) -> PictureSide:
     point = point_at(moment, session.milestones, context, caption)
     violations = session.checker.violations_at(moment.branch, moment.count)
-    shown = () if moment.secrecy.hides_harm else violations
+    shown = () if moment.secrecy.hides_harm_on_stage(moment.count) else violations
     return PictureSide(moment, shown, point.phrase, point.headline.is_violation, point.subject)

@@ -199,6 +199,8 @@ class SharedRun:
     tells_news: bool = False
     """Whether a pause tells the newest news, as in free play. Lessons and slides tell the last milestone."""
     diagrams: tuple[DiagramCue, ...] = ()
+    case_end: Moment | None = None
+    """If the step has a case, its last position with the secrecy of the open case."""
 
     def diagram_at(self, count: int, answers: int) -> StagedDiagram | None:
         """Return the diagram after these numbers of events and of revealed answers."""
@@ -309,6 +311,7 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
         lesson=lesson.name or lesson.title,
         closing=_on_last_branch(parts[-2].result, end) if follows_answer else end,
         proof=proof_texts(step),
+        case_end=parts[0].start.moment if step.case else None,
     )
 
 

@@ -58,6 +58,7 @@ _SCRIPTS = (
     "homework_delivery",
     "picture_stage",
     "wrong_decision",
+    "case",
     "homework_step",
 )
 
@@ -130,10 +131,11 @@ class HomeworkPageExport:
                 if Need("timeline") in step.needs:
                     ids.append("timeline")
                 panels = PagePanels(self._pictures.charts, run.session, ids)
-            parts.append(_words(run, part, before) | self._stage(run, part, panels))
+            stage = {} if step.case else self._stage(run, part, panels)
+            parts.append(_words(run, part, before) | stage)
             before = None if part.is_last else part
             if answer := part.answer:
-                question = yield from self._questions.preparing(run, part, answer)
+                question = yield from self._questions.preparing(run, part, answer, panels)
                 parts[-1]["question"] = {**question, "key": keys[answer.question.id]}
             if part.is_last:
                 proof = [text_tree(line, {}) for line in proof_texts(step)]

@@ -8,6 +8,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.generators import result_of
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.pointing import EntryTarget, targets_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.answers import PAGE_ORDERS, belief_text, correct_words
@@ -25,7 +26,9 @@ from raftviz.ui.teaching.lessons.questions.point_answers import (
     point_answers,
     point_instruction,
 )
+from raftviz.ui.teaching.share.case_pictures import prepared_case
 from raftviz.ui.teaching.share.page_html import text_tree
+from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 from raftviz.ui.teaching.share.story_pictures import (
     Preparing,
@@ -49,7 +52,9 @@ class HomeworkQuestions:
     def __init__(self, pictures: StagePictures) -> None:
         self._pictures = pictures
 
-    def preparing(self, run: LessonRun, part: StepPart, answer: Answer) -> Preparing:
+    def preparing(
+        self, run: LessonRun, part: StepPart, answer: Answer, panels: PagePanels
+    ) -> Preparing:
         """Return the question with which a part ends. ``answer`` is its correct answer."""
         question = answer.question
         because = (
@@ -58,6 +63,10 @@ class HomeworkQuestions:
         if decision := answer.decision:
             details = yield from self._decision(run.session, answer, decision)
             details["playsAtOnce"] = not run.lesson.is_test
+        elif isinstance(question, CaseQuestion):
+            end = part.start.moment
+            details = yield from prepared_case(self._pictures, run.session, question, end, panels)
+            details["hasOneTry"] = run.lesson.is_test
         else:
             details = {**self._prediction(run, answer), "hasStop": part.is_decided_by_event}
         return {

@@ -39,6 +39,7 @@ from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.page_passages import is_lasting, line_of, work_sentence
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
@@ -57,6 +58,7 @@ from raftviz.ui.teaching.help.diagram_samples import LaneSample
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
+from raftviz.ui.teaching.share.case_pictures import prepared_case
 from raftviz.ui.teaching.share.chart_tracks import timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
@@ -67,7 +69,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
 from raftviz.ui.teaching.share.staged_diagrams import sheet_tracks
-from raftviz.ui.teaching.share.story_pictures import wrong_decisions
+from raftviz.ui.teaching.share.story_pictures import Preparing, wrong_decisions
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about fifteen."""
@@ -78,7 +80,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_SCRIPTS = "passages", "picture_stage", "wrong_decision"
+_SCRIPTS = "passages", "picture_stage", "wrong_decision", "case"
 
 _AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
@@ -191,11 +193,26 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
-            "passages": [*_passages(run, first, stories)],
+            "passages": [] if run.case_end else [*_passages(run, first, stories)],
+            **({"case": (yield from self._case(run, run.case_end))} if run.case_end else {}),
             "lesson": run.lesson,
             "hasSliders": run.study is not None,
             "proof": [text_tree(line, {}) for line in run.proof],
         }
+
+    def _case(self, run: SharedRun, end: Moment) -> Preparing:
+        """Return the case of a step, with the texts before and after it."""
+        texts: list[list[object]] = [[]]
+        for passage in run.passages:
+            if isinstance(passage, str):
+                texts[-1].append(text_tree(passage, run.pictures))
+            elif isinstance(passage, Prediction) and isinstance(passage.question, CaseQuestion):
+                case = passage.question
+                texts.append([])
+        panels = PagePanels(self._charts, _session(run), run.panels)
+        data = yield from prepared_case(self._pictures, _session(run), case, end, panels)
+        because = text_tree(case.because, run.pictures)
+        return {**data, "because": because, "before": texts[0], "after": texts[1]}
 
     def _pane(
         self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]

@@ -7,11 +7,15 @@ import attrs
 from PySide6.QtGui import QFont
 
 from raftviz.core.session.selection import Picked, PickedEntry
+from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
+from raftviz.ui.stage.diagram.moves_view import fitting_moves
+from raftviz.ui.stage.diagram.selection import DiagramDraft
+from raftviz.ui.stage.diagram.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
 from raftviz.ui.stage.diagram.words import sheet_description
 from raftviz.ui.stage.layout import StageLayout, stage_layout
@@ -139,6 +143,12 @@ class StagePictures:
         spot = self._spots.number((sheet_symbol(self._drawings, sheet), 0, 0))
         size = sheet.width, sheet.height
         return {"size": size, "spots": [spot], "words": sheet_description(sheet)}
+
+    def moves_diagram(self, end: Moment, first: int) -> dict[str, object]:
+        """Return the diagram of the latest moves that fit, which are numbered from the event ``first`` on."""
+        room = *_DIAGRAM_SIZE, DiagramSizes(self._typeface, _TEXT_PX)
+        sheet = lay_out([DiagramDraft(fitting_moves(end, (), *room, first))], *room)
+        return {**self.diagram(sheet), "panels": ()}
 
     def _spot(self, piece: Piece, area: Box) -> Spot:
         look, box = piece.look, Box(0, 0, round(piece.box.w, 1), round(piece.box.h, 1))
