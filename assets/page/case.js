@@ -145,7 +145,7 @@ class CaseView {
     const lead = (index, label, run) => {
       const difference = turn > 0 && index >= turn ? [element("p.answered", "The first difference"), ...turnTexts.map((text) => element("p", text))] : [];
       const main = button("button.lead", onFirstTap(run), label);
-      const hadFocus = !stage.node.contains(document.activeElement);
+      const hadFocus = document.activeElement.matches("body, .case *");
       const sentence = index < playback.length && element("p", playback[index].caption);
       this.page.show(element("div.case", element("p.given", UNDER_RAFT), element("p", main), sentence, ...difference), true);
       if (hadFocus) main.focus({ preventScroll: true });

@@ -7,6 +7,7 @@ verdicts.
 from collections.abc import Iterable
 
 from raftviz.core.session.undo import Cursor
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.pointer_marks import POINTER
 from raftviz.teaching.lessons.model.blocks import (
     Block,
@@ -22,6 +23,13 @@ from raftviz.teaching.lessons.model.passages import folded_line, has_only_words
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.passage_texts import continues_result, texts_up_to, work_of
 from raftviz.teaching.lessons.running.solution_walk import StepPart
+
+
+def check_case(part: StepPart) -> None:
+    """Raise ScriptError if a part has a case that no accusation solves."""
+    if (case := part.start.state.current.case) and case.solution is None:
+        message = "a web page needs a case with exactly one illegal move; “raftviz lessons check” tells you more"
+        raise ScriptError(message, case.line, 1)
 
 
 def played_blocks(part: StepPart) -> list[Block]:

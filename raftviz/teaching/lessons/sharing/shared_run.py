@@ -48,6 +48,7 @@ from raftviz.teaching.lessons.sharing.lesson_parts import (
     parts_of_step,
 )
 from raftviz.teaching.lessons.sharing.page_passages import (
+    check_case,
     narrated_blocks,
     only_closes,
     played_blocks,
@@ -291,12 +292,12 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
     run = LessonRun(lesson)
     run.session.spoilers.level = level
     step, parts = lesson.steps[number], [*walk(run, range(number, number + 1))]
+    check_case(parts[0])
     start, end = parts[0].start.cursor, parts[-1].end.cursor
     follows_answer = len(parts) > 1 and parts[-2].answer and only_closes(parts[-1])
+    lead = lesson.title if lesson.title.endswith("?") else f"{lesson.title}:"
     return SharedRun(
-        step.title
-        if step.study and step.title == lesson.title
-        else f"{lesson.title}: {step.title}",
+        step.title if step.study and step.title == lesson.title else f"{lead} {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
         (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end, is_test=lesson.is_test)),
         lesson.pictures,

@@ -29,7 +29,7 @@ def prepared_case(
             }
         )
         yield
-    assert solution is not None
+    assert solution is not None  # See ``check_case``.
     solved = Moment(end.history, end.branch, end.count, end.time_us)
     win = ChangedRuleWin(0, case.moves[solution.move].first, solved, illegal_move=solution.move + 1)
     story = story_against_raft(home, win)

@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels_below_stage
 from raftviz.teaching.lessons.sharing.page_passages import (
+    check_case,
     is_lasting,
     line_of,
     narrated_blocks,
@@ -126,6 +127,7 @@ class HomeworkPageExport:
         before: StepPart | None = None
         for solved in _without_slider_tasks(walk(run, variant.steps)):
             step, part = run.current.step, attrs.evolve(solved, result=result_position(solved))
+            check_case(part)
             if panels is None:
                 ids = [*panels_below_stage(step)]
                 if Need("timeline") in step.needs:
