@@ -9,10 +9,12 @@ from selenium.webdriver import Keys
 from selenium.webdriver.support.select import Select
 
 from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.scoring import score
+from raftviz.teaching.homework.student_work import work_on
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import read_with_pictures
-from raftviz.teaching.lessons.model.cases import WRONG_RULE, Accusation
+from raftviz.teaching.lessons.model.cases import WRONG_RULE, Accusation, brief_rule
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
@@ -138,6 +140,16 @@ def test_only_the_first_accusation_counts_after_a_reload(student):
     accuse(student, RIGHT)
     student.tap("#go")
     assert student.texts(".item b")[-1] == "0 of 3"
+
+
+def test_the_teacher_sees_the_first_accusation_and_the_right_one(student, homework):
+    accuse(student, LEGAL)
+    student.tap("#home")
+    file = read_submission(student.hand_in())
+    graded = GradedFile("", STUDENT_ID, NAME, score(homework, file), {}, (), file)
+    (work,) = work_on(homework, graded, homework.items[0].id).parts
+    rule = brief_rule("count-copies")
+    assert (work.given, work.right) == (f"Move 8: {rule}", f"Move 5: {rule}")
 
 
 def test_an_open_case_lists_its_moves_and_keeps_its_answer(reader):

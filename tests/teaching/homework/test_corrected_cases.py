@@ -33,7 +33,6 @@ def test_a_version_can_store_all_accusations_of_the_largest_case():
     ids=["explanation", "rules"],
 )
 def test_a_correction_of_a_case_needs_one_sentence(corrected, words):
-    _, sentence = correction_of(
-        homework_with(case_step()).data, homework_with(corrected).data
-    ).sentences
+    correction = correction_of(homework_with(case_step()).data, homework_with(corrected).data)
+    (sentence,) = (sentence for sentence in correction.sentences if sentence.startswith("“Own”"))
     assert words in sentence
