@@ -202,17 +202,17 @@ class PageExport:
 
     def _case(self, run: SharedRun, end: Moment) -> Preparing:
         """Return the case of a step, with the texts before and after it."""
-        texts: list[list[object]] = [[]]
-        for passage in run.passages:
-            if isinstance(passage, str):
-                texts[-1].append(text_tree(passage, run.pictures))
-            elif isinstance(passage, Prediction) and isinstance(passage.question, CaseQuestion):
-                case = passage.question
-                texts.append([])
+        (prediction,) = (passage for passage in run.passages if isinstance(passage, Prediction))
+        case, at = prediction.question, run.passages.index(prediction)
+        assert isinstance(case, CaseQuestion)
+        before, after = (
+            [text_tree(text, run.pictures) for text in passages if isinstance(text, str)]
+            for passages in (run.passages[:at], run.passages[at:])
+        )
         panels = PagePanels(self._charts, _session(run), run.panels)
         data = yield from prepared_case(self._pictures, _session(run), case, end, panels)
         because = text_tree(case.because, run.pictures)
-        return {**data, "because": because, "before": texts[0], "after": texts[1]}
+        return {**data, "because": because, "before": before, "after": after}
 
     def _pane(
         self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]
