@@ -48,6 +48,7 @@ from raftviz.teaching.lessons.sharing.lesson_parts import (
     parts_of_step,
 )
 from raftviz.teaching.lessons.sharing.page_passages import (
+    check_case,
     narrated_blocks,
     only_closes,
     played_blocks,
@@ -199,6 +200,8 @@ class SharedRun:
     tells_news: bool = False
     """Whether a pause tells the newest news, as in free play. Lessons and slides tell the last milestone."""
     diagrams: tuple[DiagramCue, ...] = ()
+    case_end: Moment | None = None
+    """If the step has a case, its last position with the secrecy of the open case."""
 
     def diagram_at(self, count: int, answers: int) -> StagedDiagram | None:
         """Return the diagram after these numbers of events and of revealed answers."""
@@ -289,12 +292,12 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
     run = LessonRun(lesson)
     run.session.spoilers.level = level
     step, parts = lesson.steps[number], [*walk(run, range(number, number + 1))]
+    check_case(parts[0])
     start, end = parts[0].start.cursor, parts[-1].end.cursor
     follows_answer = len(parts) > 1 and parts[-2].answer and only_closes(parts[-1])
+    lead = lesson.title if lesson.title.endswith("?") else f"{lesson.title}:"
     return SharedRun(
-        step.title
-        if step.study and step.title == lesson.title
-        else f"{lesson.title}: {step.title}",
+        step.title if step.study and step.title == lesson.title else f"{lead} {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
         (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end, is_test=lesson.is_test)),
         lesson.pictures,
@@ -309,6 +312,7 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
         lesson=lesson.name or lesson.title,
         closing=_on_last_branch(parts[-2].result, end) if follows_answer else end,
         proof=proof_texts(step),
+        case_end=parts[0].start.moment if step.case else None,
     )
 
 

@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels_below_stage
 from raftviz.teaching.lessons.sharing.page_passages import (
+    check_case,
     is_lasting,
     line_of,
     narrated_blocks,
@@ -58,6 +59,7 @@ _SCRIPTS = (
     "homework_delivery",
     "picture_stage",
     "wrong_decision",
+    "case",
     "homework_step",
 )
 
@@ -125,15 +127,17 @@ class HomeworkPageExport:
         before: StepPart | None = None
         for solved in _without_slider_tasks(walk(run, variant.steps)):
             step, part = run.current.step, attrs.evolve(solved, result=result_position(solved))
+            check_case(part)
             if panels is None:
                 ids = [*panels_below_stage(step)]
                 if Need("timeline") in step.needs:
                     ids.append("timeline")
                 panels = PagePanels(self._pictures.charts, run.session, ids)
-            parts.append(_words(run, part, before) | self._stage(run, part, panels))
+            stage = {} if step.case else self._stage(run, part, panels)
+            parts.append(_words(run, part, before) | stage)
             before = None if part.is_last else part
             if answer := part.answer:
-                question = yield from self._questions.preparing(run, part, answer)
+                question = yield from self._questions.preparing(run, part, answer, panels)
                 parts[-1]["question"] = {**question, "key": keys[answer.question.id]}
             if part.is_last:
                 proof = [text_tree(line, {}) for line in proof_texts(step)]
