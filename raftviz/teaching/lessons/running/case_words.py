@@ -66,9 +66,9 @@ def neutral_title(move: PlayedMove) -> str:
 
 
 def _carries_nothing(message: messages.Message) -> bool:
-    return not (
-        isinstance(message, messages.InstallSnapshotRequest) or getattr(message, "entries", ())
-    )
+    if isinstance(message, messages.AppendEntriesRequest):
+        return not message.entries
+    return not isinstance(message, messages.InstallSnapshotRequest)
 
 
 def message_lines(move: PlayedMove) -> tuple[MessageLine, ...]:

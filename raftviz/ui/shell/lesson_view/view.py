@@ -76,9 +76,8 @@ class LessonView(QObject):
             is_idle = self.is_shown and not attention.needs_play_bar(run)
             self._follow_scene(run)
         elif run is not None and run.current.case and not run.is_slide:
-            is_idle = (
-                self.is_shown
-            )  # In the replay, the bar would number the moves unlike the case.
+            # In the replay of a case, the bar would number the moves unlike the list.
+            is_idle = self.is_shown
         window.places.set_play_bar_idle(idle=is_idle)
         self._outline()
 
