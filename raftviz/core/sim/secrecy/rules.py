@@ -179,13 +179,8 @@ class Secrecy:
 
     @property
     def shows_elections(self) -> bool:
-        """Whether cards tell the votes of an election."""
-        return "votes" in self.details and self.phase < _DECIDING
-
-    @property
-    def shows_vote_reasons(self) -> bool:
-        """Whether a card says why its server votes as it does. In a case, students judge the votes."""
-        return self.shows_terms and self.case_end == NEVER
+        """Whether cards tell the votes of an election with their reasons. In a case, students judge them."""
+        return "votes" in self.details and self.phase < _DECIDING and self.case_end == NEVER
 
     @property
     def shows_votes(self) -> bool:

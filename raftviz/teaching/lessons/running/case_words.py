@@ -11,6 +11,7 @@ from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.reach import OF_RESULT
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
@@ -62,7 +63,10 @@ def neutral_title(move: PlayedMove) -> str:
         title = f"{sender} times out{f', and asks {receivers}' if reach.receivers else ''}"
     else:
         title = f"{sender} asks {receivers} for {'votes' if reach.receivers[1:] else 'a vote'}"
-    return f"{title}; {reach.mishap.clause}" if reach.mishap else title
+    if reach.mishap is None:
+        return title
+    is_each = reach.receivers[1:] and reach.mishap not in OF_RESULT
+    return f"{title}; {'for each, ' if is_each else ''}{reach.mishap.clause}"
 
 
 def _carries_nothing(message: messages.Message) -> bool:

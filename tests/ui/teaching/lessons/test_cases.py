@@ -110,7 +110,7 @@ def test_only_the_first_accusation_scores(person):
 def test_no_card_gives_the_reason_for_a_vote(person):
     select(person, 5)
     rows = logs_table(person.window.stage._state).rows
-    assert [row.note.lines for row in rows if row.note] == [("✓ votes for S2",)]
+    assert [row.note.lines for row in rows if row.note] == []
 
 
 def test_a_ticket_is_not_torn_before_the_last_move():

@@ -98,7 +98,7 @@ def _text(move: RepeatedMove, win: ChangedRuleWin) -> Text:
 def _turning_texts(move: RepeatedMove, win: ChangedRuleWin) -> Iterator[str]:
     yield move.difference
     if _number_in_case(move, win) > win.illegal_move:
-        yield f"The cause is move {win.illegal_move}, whose effect has only now become visible."
+        yield f"The cause lies earlier, in move {win.illegal_move}."
     if win.hides_rule:
         return
     if win.hunted_bug:  # Repeat the words of the rule that the student has chosen.
