@@ -38,6 +38,7 @@ from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.widget import DiagramView
 from raftviz.ui.stories.ending_diagrams import LEAST_MOVES
+from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from raftviz.ui.teaching.help.guide_page import PICTURE_LINK
 from raftviz.ui.teaching.homework.grading_job import GradingJob
@@ -163,6 +164,13 @@ def challenge(window: MainWindow) -> QWidget:
     for move in (Elect(1), ReachVoters(1, (2, 3)), Request("book Ann", 1), Copy(1, (2, 3))):
         session.dispatch(move)
         session.finish_move()
+    return window
+
+
+def case(window: MainWindow) -> QWidget:
+    """Show a case as it opens, which gives no solution away."""
+    window.resize(*animation.SIZE)
+    window.lessons.open("who-lost-bobs-seat")
     return window
 
 
@@ -320,6 +328,16 @@ def terminal(window: MainWindow) -> QWidget:
     return label
 
 
+def two_endings(window: MainWindow) -> QWidget:
+    """Show the diagrams with which the story of a wrong rule ends."""
+    window.resize(*animation.SIZE)
+    story = of_changed_rule("ack_before_commit", NO_SECRETS)
+    endings = EndingsView(window.stage, story, is_slide=False)
+    image_of(window)
+    endings.cover()
+    return endings
+
+
 def missing_rule(change: str, window: MainWindow) -> QWidget:
     """Draw the story of a stored verdict. The guide has neither its numbered sentences nor Raft's run."""
     endings = of_changed_rule(change, NO_SECRETS, DRAWN_MOVES.get(change, LEAST_MOVES)).endings
@@ -358,7 +376,7 @@ SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
         python_run, real_cluster, terminal,
-        finding, recording, log_report, challenge,
+        finding, recording, log_report, challenge, case, two_endings,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
