@@ -1,16 +1,13 @@
-"""Tables in the guides that repeat the code: settings, conditions, commands, limits and others.
+"""Tables in the guides that repeat the code: settings, conditions, limits and others.
 
 In a guide, a line such as ``[//]: # (table: Actions)`` stands above each of these tables. Readers do
 not see this line. After a change of the code, run ``python -m tests.guides.tables`` to update the tables.
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path
 
-import click
-
-from raftviz.cli.commands import main as command_line
 from raftviz.cli.scenario_language import LANGUAGE
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.reference.rulebook import CHAPTERS
@@ -52,18 +49,6 @@ def prose(text: str) -> str:
     return re.sub("“([^”]+)”", r"`\1`", text)
 
 
-def commands(group: click.Group, path: str = "") -> Iterator[tuple[str, click.Command]]:
-    """Yield all commands with their arguments, such as ``lab check FILE``."""
-    context = click.Context(group)
-    for name in group.list_commands(context):
-        command = group.get_command(context, name)
-        if isinstance(command, click.Group):
-            yield from commands(command, f"{path}{name} ")
-        elif command and not command.hidden:
-            words = command.collect_usage_pieces(context)[1:]
-            yield " ".join((f"{path}{name}", *words)), command
-
-
 def table(name: str) -> str:
     """Return a table in Markdown."""
     rows: Iterable[tuple[str, ...]]
@@ -75,13 +60,6 @@ def table(name: str) -> str:
         rows = [(limit, limit_value(*value)) for limit, value in LIMITS[name].items()]
     else:
         headings, rows = {
-            "Commands": (
-                "command, effect",
-                [
-                    (code(usage), prose(command.get_short_help_str(1000)))
-                    for usage, command in commands(command_line)
-                ],
-            ),
             "Scenarios": (
                 "scenario, title",
                 [

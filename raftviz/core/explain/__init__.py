@@ -1,1 +1,1 @@
-"""Explain events and states in plain English. The architecture guide has the map of the subpackages."""
+"""Explain events and states in plain English. ``pyproject.toml`` lists the order of the subpackages."""

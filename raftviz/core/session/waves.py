@@ -5,6 +5,8 @@ the rest is a wave of its own. So rivals are told in their true order, and each 
 A win, a commit, a step down, a deletion and a violation end a wave, too.
 
 The grouping depends only on the run. Therefore, steps in both directions stop at the same positions.
+
+With a student's own Python rules, each event is a wave, because raftviz cannot run these rules ahead.
 """
 
 from collections.abc import Collection, Iterable, Iterator

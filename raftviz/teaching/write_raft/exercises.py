@@ -1,6 +1,18 @@
 """The exercises of *Write Raft*. In each exercise, the student writes one rule of the algorithm.
 
 The parameters, the examples' results and the correct solution come from ``raft/rules.py``.
+
+To add an exercise:
+
+1. Choose a rule from ``RULE_NAMES`` (``rule_file.py``) that students can write from the paper alone. Do not
+   extend this list.
+2. Add an ``Exercise`` here. Explain each parameter, and give examples on which all correct solutions agree.
+3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, and some
+   right ones to ``correct_solutions.py``.
+4. Run ``python -m tests.teaching.write_raft.measure_search --only NAME``. If finding a mistake takes more
+   than a few seconds, add actions that expose it to ``tools/search/random/goal_sequences.py``.
+
+Run ``tests/teaching/write_raft`` and ``tests/cli/test_lab.py``.
 """
 
 import inspect

@@ -1,4 +1,7 @@
-"""Compares the solver with real moves: python -m tests.core.analysis.brute_force [SEEDS]."""
+"""Compares the solver with real moves: python -m tests.core.analysis.brute_force [SEEDS].
+
+The answers about given logs, such as who can win, must agree with all moves up to a depth.
+"""
 
 import random
 import statistics

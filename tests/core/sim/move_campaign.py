@@ -1,4 +1,7 @@
-"""Plays random moves, with switches in between: python -m tests.core.sim.move_campaign [SEQUENCES]."""
+"""Plays random moves, with switches in between: python -m tests.core.sim.move_campaign [SEQUENCES].
+
+Each run must be safe, open again identically, and continue with a bare majority.
+"""
 
 import random
 import statistics

@@ -1,6 +1,8 @@
 """Plays random variations of a challenge's solution, under its wrong rule or under Raft's.
 
 ``python -m tests.teaching.lessons.challenge_variations`` prints how many of them win.
+
+Some must win under the wrong rule, and none under Raft's.
 """
 
 from collections.abc import Iterator

@@ -1,4 +1,7 @@
-"""Draw many rounds, and check each promise: ``python -m tests.teaching.rounds.campaign [ROUNDS]``."""
+"""Draw many rounds, and check each promise: ``python -m tests.teaching.rounds.campaign [ROUNDS]``.
+
+Raft's answer to a round must violate no property.
+"""
 
 # ruff: noqa: T201 - the report
 

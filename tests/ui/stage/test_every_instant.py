@@ -1,4 +1,7 @@
-"""At whatever time a run is paused, the stage draws the state of the simulator, and nothing else."""
+"""At whatever time a run is paused, the stage draws the state of the simulator, and nothing else.
+
+For example, the committed log must have exactly the entries that leaders have committed.
+"""
 
 from collections import Counter
 from itertools import islice, pairwise

@@ -1,4 +1,7 @@
-"""A seeded user picks things and takes their offers. ``--hypothesis-profile=campaign`` plays many more runs."""
+"""A seeded user picks things and takes their offers. ``--hypothesis-profile=campaign`` plays many more runs.
+
+Cards, menus and *Selection* must offer the same actions, and a refused action must change nothing.
+"""
 
 from random import Random
 

@@ -1,4 +1,21 @@
-"""Read the situations from ``assets/situations``."""
+"""Read the situations from ``assets/situations``.
+
+A situation is a scripted test for one server of a user's Raft program. To add one:
+
+1. Add a table to a file in ``assets/situations``. ``Situation`` explains the keys. The name appears in the
+   JSON output, so it never changes.
+2. Write the ``steps``, in which ``X`` is the tested server. ``actions.py``, ``expectations.py`` and
+   ``timer_expectations.py`` define the words.
+3. In ``relies_on``, name each simpler situation whose mistake also fails yours. Otherwise, the report blames
+   a rule that the program does not break.
+4. The tests need a wrong program that fails the situation. If no built-in bug does, add such a program to
+   ``tests/extras/check``.
+
+Situations about snapshots work only with Go programs, and are Python functions in
+``extras/check/snapshots/cases.py``.
+
+Run ``tests/extras/check``.
+"""
 
 import tomllib
 from collections.abc import Sequence

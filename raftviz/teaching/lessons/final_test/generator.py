@@ -2,6 +2,15 @@
 
 Each function here changes a random cluster and then creates a question about it. Frozen tests use these
 functions, too, so only their sentences can change. For another question, write another function.
+
+To add a question to the final test:
+
+1. Write a function that returns a random ``GeneratedQuestion``, and add it to ``_FUNCTIONS``.
+2. In ``kinds.py``, replace one of the ten names in ``_FINAL_KINDS`` with the function's name. For tests on
+   chosen topics, use ``_KINDS_OF_TOPICS``.
+3. Run ``raftviz lessons check final-test-30000``, which generates one final test and checks it.
+
+Run ``tests/teaching/lessons/final_test``.
 """
 
 from collections.abc import Generator, Iterator, Mapping, Sequence

@@ -1,4 +1,15 @@
-"""The SQLite tables that store the progress of students. ``file-formats.md`` says what each one contains."""
+"""The SQLite tables that store the progress of students.
+
+- ``step``, ``answer``, ``challenge``: finished steps and lessons, chosen answers and best solutions
+- ``student``, ``student_id``: names and ids
+- ``asked``: the text, topic and edition of each answered question
+- ``attempt``: the moves that led to each first answer
+- ``reset``: failed attempts that were deleted, or made under another name
+- ``code``: the code that passed an exercise
+- ``assignment``, ``assigned``: the last opened version of each assignment, and its questions and tasks
+- ``place``: where the student has left each edition of a lesson, with the text of this edition
+- ``review``: the answers from which *Practice* calculates its schedule
+"""
 
 import re
 from collections.abc import Callable

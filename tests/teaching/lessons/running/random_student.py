@@ -1,6 +1,8 @@
 """A seeded student who takes detours in every step, and then does what the screen says.
 
 Run ``python -m tests.teaching.lessons.running.random_student [--seeds N] [LESSON ...]``.
+
+Each task must leave a way on, each answer must get a verdict, and the work must replay.
 """
 
 import argparse

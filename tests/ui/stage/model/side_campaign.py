@@ -1,6 +1,8 @@
 """Compare the labels of a partition's sides with what happens if a random run goes on.
 
 Run ``python -m tests.ui.stage.model.side_campaign [RUNS [FIRST_SEED]]``. It prints each false label with its run.
+
+Each side must commit if its label says that it can, and must not if its label says that it cannot.
 """
 
 import sys

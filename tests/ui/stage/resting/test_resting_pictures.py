@@ -1,4 +1,7 @@
-"""Wherever a round comes to rest, the stage marks its point, and can be read."""
+"""Wherever a round comes to rest, the stage marks its point, and can be read.
+
+Each picture must mark what its sentence names, and have no overlaps.
+"""
 
 from functools import partial
 

@@ -1,4 +1,7 @@
-"""A seeded teacher points at random things on the slides of both classes, and takes random actions."""
+"""A seeded teacher points at random things on the slides of both classes, and takes random actions.
+
+The bar below the slide must offer all actions of the selected thing, and Esc must restore the slide.
+"""
 
 from pathlib import Path
 from random import Random

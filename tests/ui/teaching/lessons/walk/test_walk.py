@@ -1,4 +1,8 @@
-"""Plays each shipped lesson once in a light window of 1280×720 pixels. ``-k NAME`` selects a lesson."""
+"""Plays each shipped lesson once in a light window of 1280×720 pixels. ``-k NAME`` selects a lesson.
+
+Each visible link must be true of the picture. With ``--hypothesis-profile=campaign``, this is also checked
+after wrong answers and unexpected moves.
+"""
 
 import pytest
 
