@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 
 STOPS = "stops"
 _BOOKMARKS, _CURRENT, _REMOVE = "bookmarks", "current", "remove"
-_OTHER_ANSWER = "other-answer"
+_OTHER_ANSWER, _OTHER_ENDING = "other-answer", "other-ending"
 
 
 @attrs.frozen
@@ -35,6 +35,8 @@ class StopChoices:
     """Whether the stops belong to the linked lesson as it is now, unless an update has removed some of them."""
     shows_other_answer: bool = False
     """Whether the effects of a wrong answer follow the right answer, even if no votes were entered."""
+    skips_to_ending: bool = False
+    """Whether a wrong answer takes one press, which shows how its story ends."""
 
     @property
     def names(self) -> set[str]:
@@ -58,7 +60,7 @@ class StopChoices:
         words = {
             _BOOKMARKS: self.only_bookmarks,
             _CURRENT: self.is_current,
-            _OTHER_ANSWER: self.shows_other_answer,
+            _OTHER_ENDING if self.skips_to_ending else _OTHER_ANSWER: self.shows_other_answer,
         }
         rest = " ".join(word for word, is_chosen in words.items() if is_chosen)
         return Directive(STOPS, rest, lines, 0) if lines or rest else None
@@ -81,15 +83,21 @@ def read_choices(directive: Directive | None) -> StopChoices:
     if directive is None:
         return StopChoices()
     words = without_edition(keyword(directive.rest)).split()
-    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER}:
+    if {*words} - {_BOOKMARKS, _CURRENT, _OTHER_ANSWER, _OTHER_ENDING}:
         raise directive.error(
-            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, “{_OTHER_ANSWER}”, several of them or nothing"
+            f"after “{{{STOPS}}}”, write “{_BOOKMARKS}”, “{_CURRENT}”, “{_OTHER_ANSWER}”, “{_OTHER_ENDING}”, "
+            "several of them or nothing"
         )
     lines = [(name, text) for name, text, _ in _lines(directive)]
     removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
     sentences = {name: unescaped(text) for name, text in lines if keyword(text) != _REMOVE}
     return StopChoices(
-        _BOOKMARKS in words, sentences, removed, _CURRENT in words, _OTHER_ANSWER in words
+        _BOOKMARKS in words,
+        sentences,
+        removed,
+        is_current=_CURRENT in words,
+        shows_other_answer=_OTHER_ANSWER in words or _OTHER_ENDING in words,
+        skips_to_ending=_OTHER_ENDING in words,
     )
 
 
