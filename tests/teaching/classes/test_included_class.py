@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
+from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
 from raftviz.teaching.classes.stop_choices import read_choices
@@ -18,7 +19,7 @@ from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import FURTHER_BOXES, TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
-from tests.teaching.classes.prepared_slides import prepared
+from tests.teaching.classes.prepared_slides import prepared, presses_to_summary
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -65,6 +66,18 @@ def test_the_class_takes_45_minutes(slides):
     assert sum(slide.minutes for slide in slides) == 45
 
 
+def test_the_class_takes_about_60_presses_up_to_its_summary(slides):
+    assert presses_to_summary(slides) <= 62
+
+
+def test_a_restart_keeps_only_what_the_slide_puts_on_disk(slides):
+    slide = prepared(next(slide for slide in slides if slide.title == "What must be on disk"))
+    slide.restore(next(stop for stop in slide.stops if stop.name == "restart"))
+    server = slide.session.moment.state.hosts[2].server
+    kept = server.current_term, server.voted_for, server.log.last_index
+    assert (kept, server.commit_index) == ((1, 1, 1), 0)
+
+
 def test_each_figure_has_a_slide_with_its_title(slides):
     pages = {
         SlidePicture.find(slide.picture, lesson_path()).page: slide.title
@@ -95,14 +108,14 @@ def test_the_handout_has_the_sentences_in_place_of_the_lesson(slides):
     assert "remembers its vote" not in html
 
 
-def test_the_hall_makes_seven_decisions_with_at_most_four_choices(stops):
+def test_the_hall_makes_seven_decisions_and_a_choice_with_at_most_four_choices(stops):
     states = (stop.state for stop in stops if stop.state and stop.state.is_asking)
     questions = [state.steps[state.number].question for state in states]
-    assert [type(question) for question in questions] == [DecisionQuestion] * 7
+    assert [isinstance(it, DecisionQuestion) for it in questions] == [True] * 7 + [False]
     assert all(2 <= len(lettered_choices(question, 5)) <= 4 for question in questions)
 
 
-def test_each_wrong_vote_causes_harm_or_delay(slides):
+def test_each_wrong_decision_causes_harm_or_delay(slides):
     kinds = []
     for slide in (
         prepared(slide) for slide in slides if read_choices(slide.stops).shows_other_answer
@@ -110,6 +123,9 @@ def test_each_wrong_vote_causes_harm_or_delay(slides):
         slide.restore(slide.stops[-1])
         (answer,) = slide.run.current.answers.values()
         decision, checker = answer.decision, slide.session.checker
+        if decision is None:
+            assert asked_question(slide).worst_answer is not None
+            continue
         finding = find_consequence(checker, answer.asked_at, decision, other_answer(decision))
         kinds.append(result_of(finding).kind)
     assert kinds == ["harm", "delay", "harm", "delay", "harm", "harm", "harm"]

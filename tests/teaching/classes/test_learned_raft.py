@@ -67,7 +67,8 @@ def test_each_wrong_answer_uses_both(later):
     for slide in later:
         slide.restore(slide.stops[-1])
         if asked := asked_question(slide):
-            stories += [result_of(following_answer(asked, value)) for value in asked.wrong_answers]
+            wrong = filter(asked.can_follow, asked.answers)
+            stories += [result_of(following_answer(asked, value)) for value in wrong]
     assert [uses_both(story.run.moment) for story in stories] == [True] * 4
 
 

@@ -1,5 +1,6 @@
 """The picture of a slide keeps one layout through all its stops."""
 
+import re
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
@@ -229,14 +230,16 @@ def test_the_stop_that_introduces_sessions_draws_one(stage: Stage):
 
 
 def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage: Stage):
-    slide = of_second_class("An election in joint consensus")
+    slide = of_second_class("Reserve: An election in joint consensus")
     states = (stage._state for _ in stops(stage, slide))
     tallies = [[*tallies_at(state.moment, state.cluster.hosts.values())] for state in states]
     assert [[row.label for row in tally.rows] for (tally,) in tallies[1:3]] == [["old", "new"]] * 2
 
 
 def test_the_question_about_a_repeated_request_keeps_the_serial_numbers(stage: Stage):
-    slide = of_second_class("Bob asks a new leader")
+    decide = "```{decide}\n  message: AppendEntriesResponse S3 -> S2\n  decision: execute\n  ```"
+    text = re.sub(r"(?s)```{predict}.*?```", decide, of_second_class("Bob asks a new leader").text)
+    (slide,) = read_plan(f"---\ntitle: A\n---\n{text}".encode()).slides
     asked = (stage.logs.pieces() for _ in stops(stage, slide) if stage.logs.table.you)
     assert {piece.look.serial for piece in next(asked) if piece.entry} == {"Bob·1"}
 
@@ -257,7 +260,7 @@ def test_one_seat_needs_less_room_than_two(stage: Stage):
 
 
 def test_the_ring_gives_way_to_cards_with_tiny_text(stage: Stage):
-    show_last(stage, of_second_class("An election in joint consensus"))
+    show_last(stage, of_second_class("Reserve: An election in joint consensus"))
     assert stage.logs.grid.shape.small >= stage.logs.grid.room.least
 
 

@@ -24,7 +24,7 @@ PLANS = {
     "figure-8": ("Figure 8", "Five pictures of logs, and a vote."),
     "figure-7": ("Figure 7", "Seven different logs, and a vote."),
     "class-of-45-minutes": ("A class of 45 minutes", "Elections and log replication."),
-    "second-class": ("A second class", "Figure 8, clients, snapshots, members and pipelining."),
+    "second-class": ("A second class", "Figure 8, clients, snapshots and members."),
 }
 """A title and a sentence for each class plan that comes with raftviz."""
 

@@ -41,7 +41,7 @@ def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_ed
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
-@pytest.mark.parametrize("slide", [8, 15])
+@pytest.mark.parametrize("slide", [8, 16])
 def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, slide) -> None:
     detours = present(person, "second-class", slide).detours
     show_change(detours, "commit_any_term")
@@ -54,7 +54,8 @@ def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, sli
 
 @pytest.mark.long
 def test_added_slides_of_the_second_class_open_again_with_their_stops(person: Person) -> None:
-    *live, _ = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
+    slides = read_plan((shipped_folder() / "second-class.plan.md").read_bytes()).slides
+    live = [slide for slide in slides if slide.directives]
     begin(person)
     for slide in live:
         choose(person, slide.title)
