@@ -136,6 +136,8 @@ class TalkKeys(QObject):
             return partial(self._slide, show, sliders, event)
         if key in _SIDEWAYS and isinstance(widget, QAbstractSlider) and not show.is_at_end:
             return None
+        if key == _Key.Key_Space and show.wrong_answer.offers_story:
+            return show.wrong_answer.play_story
         # Space plays and pauses a cluster.
         is_paging = key in (*_PAGES, *_ARROWS) or (key == _Key.Key_Space and not show.shows_cluster)
         return partial(self._page, key) if is_paging else None

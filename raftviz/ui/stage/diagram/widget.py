@@ -56,6 +56,8 @@ class DiagramView(QWidget):
         self._theme, self.font_px = theme, font_px
         self.empty_text = NO_EVENTS
         """What the user can do if the diagram has no events."""
+        self.row_margin = 0
+        """The width that the row for the reason leaves free at its right end."""
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
         self._only: int | None = None
@@ -302,7 +304,7 @@ class DiagramView(QWidget):
             self._sizes.font,
         )
         top = min(sheet.height, self._row_top) if sheet and sheet.panels else 0
-        line = Box(font / 2, top, self.width() - font, _LINE_HEIGHT * font)
+        line = Box(font / 2, top, self.width() - font - self.row_margin, _LINE_HEIGHT * font)
         lines = wrapped_lines(text, line.w, partial(typeface.width, size=font))
         most = max(1, int((self.height() - top) / line.h))
         if len(lines) > most:

@@ -22,6 +22,7 @@ from raftviz.ui.teaching.classes.console_stage import ACTIONS, ConsoleStage
 from raftviz.ui.teaching.classes.picture_view import PictureView
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.classes.wrong_answer import PLAYS_STORY
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard, linked_label
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
@@ -176,6 +177,8 @@ class Console(QWidget):
         key = f"{native_keys('Page Down')}: {show.forward_text}."
         if show.is_at_end:
             key = AT_END
+        elif show.wrong_answer.offers_story:
+            key += f" {PLAYS_STORY}."
         how = "press /" if show.detours.is_voting() else "click a server"
         return f"{key} To try something else, {how}." if show.shows_cluster else key
 

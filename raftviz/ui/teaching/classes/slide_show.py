@@ -21,7 +21,12 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.pointing import SlidePointer
-from raftviz.ui.teaching.classes.wrong_answer import WrongAnswerSlot, answered_case, playable_vote
+from raftviz.ui.teaching.classes.wrong_answer import (
+    PLAYS_STORY,
+    WrongAnswerSlot,
+    answered_case,
+    playable_vote,
+)
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _LAST = -1
@@ -275,6 +280,8 @@ class SlideShow(QObject):
         place = f"{self.number + 1} / {len(self.slides)}"
         if self.detours.current:
             return f"{self.detours.warning or 'What if…?'}  ·  Esc returns  ·  {place}"
+        if self.wrong_answer.offers_story:
+            return f"{PLAYS_STORY}  ·  {place}"
         return "" if self.is_at_end else place
 
     def _forget_edited(self) -> None:

@@ -57,6 +57,19 @@ def following_answer(
     return attrs.evolve(story, opening=opening, outcome=outcome)
 
 
+def planned_story(
+    asked: ClassQuestion, value: float, answer_name: str = "this answer"
+) -> StorySearch:
+    """Find the story of a wrong answer. If the plan says so, it begins with its endings."""
+    story = yield from following_answer(asked, value, answer_name)
+    if not asked.slide.choices.skips_to_ending:
+        return story
+    # Two diagrams need the room of the explanation. But the class must know what the story supposes.
+    is_plain = story.verdict and not story.has_premise
+    explanation = "" if is_plain else story.opening
+    return attrs.evolve(story, skips_moves=True, shows_both=True, explanation=explanation)
+
+
 def comparing_case(slide: PreparedSlide, win: ChangedRuleWin) -> StorySearch:
     """Find both endings of a case. The class has already seen its moves."""
     story = story_against_raft(slide.session, win)

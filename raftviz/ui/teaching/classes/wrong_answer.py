@@ -17,10 +17,11 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.classes.vote_stories import SEARCHING, comparing_case, following_answer
+from raftviz.ui.teaching.classes.vote_stories import SEARCHING, comparing_case, planned_story
 from raftviz.ui.teaching.classes.what_if.detours import BACK
 
 SAME_MOVES = "The same moves under Raft"
+PLAYS_STORY = "Space plays the story"
 
 
 def playable_vote(slide: PreparedSlide) -> WrongVote | None:
@@ -92,11 +93,23 @@ class WrongAnswerSlot(QObject):
         self.changed.emit()
         return True
 
+    @property
+    def offers_story(self) -> bool:
+        """Whether the class sees the endings of a story whose moves were skipped."""
+        story = self.player.story
+        return bool(self.player.endings and story and story.skips_moves)
+
+    def play_story(self) -> None:
+        """Play the skipped moves from the start. A premise waits until the class has read it."""
+        self.player.show_stop(0)
+        if (story := self.player.story) and not story.has_premise:
+            self._controller.play()
+
     def begin_vote(self, slide: PreparedSlide | None, *, at_end: bool = False) -> bool:
         """Begin if the class has given a wrong answer that servers can follow. Return whether it has."""
         self.close()
         if slide and (vote := playable_vote(slide)) and (asked := asked_question(slide)):
-            search = following_answer(asked, vote.value, "your answer")
+            search = planned_story(asked, vote.value, "your answer")
             self._begin(search, vote.sentence, at_end=at_end, plays=vote.decision is not None)
         return self.is_active
 
@@ -111,7 +124,7 @@ class WrongAnswerSlot(QObject):
         """Begin if the plan shows a wrong answer next. Return whether it does."""
         if (asked := self.planned_on(slide)) and (value := asked.worst_answer) is not None:
             self.seen.add(asked.place)
-            self._begin(following_answer(asked, value), asked.what_if(value))
+            self._begin(planned_story(asked, value), asked.what_if(value))
         return self.is_active or self.begin_comparison(slide)
 
     def begin_comparison(self, slide: PreparedSlide | None) -> bool:

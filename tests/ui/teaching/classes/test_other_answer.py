@@ -9,6 +9,7 @@ from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
 from raftviz.ui.teaching.classes.what_if.other_answer import other_answer
+from raftviz.ui.teaching.classes.wrong_answer import PLAYS_STORY
 from tests.teaching.classes.decision_slides import deciding
 from tests.ui.teaching.classes.class_votes import (
     DECISION,
@@ -25,6 +26,8 @@ from tests.ui.teaching.classes.class_window import (
     one_screen,
     person,
     press,
+    projected,
+    resize,
 )
 from tests.ui.user import Person
 
@@ -33,6 +36,7 @@ pytestmark = pytest.mark.slow
 __all__ = ["one_screen", "person"]
 
 PAGED = "\n\n  ```{stops} other-answer\n  ```\n"
+AT_ONCE = PAGED.replace("other-answer", "other-ending")
 
 
 def reveal(person: Person, folder: Path, slide: str) -> SlideShow:
@@ -151,3 +155,90 @@ def test_after_the_answer_a_story_says_that_it_goes_back(person: Person, tmp_pat
     press(person, "present-next")
     finish_search(show)
     assert person.window.controller.caption.startswith("We go back, and suppose")
+
+
+def show_endings(person: Person, folder: Path, slide: str = DECISION) -> SlideShow:
+    show = reveal(person, folder, slide + AT_ONCE)
+    press(person, "present-next")
+    finish_search(show)
+    return show
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("slide", [DECISION, MOMENT], ids=["decision", "belief"])
+def test_the_other_ending_takes_one_press(person: Person, tmp_path: Path, slide) -> None:
+    show = show_endings(person, tmp_path, slide)
+    assert show.wrong_answer.player.endings.isVisible()
+    press(person, "present-next")
+    assert not show.wrong_answer.is_active
+
+
+@pytest.mark.long
+def test_the_other_ending_names_the_rule_of_a_belief(person: Person, tmp_path: Path) -> None:
+    show = show_endings(person, tmp_path, MOMENT)
+    assert show.wrong_answer.player.story.opening in projected(person)
+
+
+@pytest.mark.long
+def test_one_press_leads_back_from_the_other_ending(person: Person, tmp_path: Path) -> None:
+    show = show_endings(person, tmp_path)
+    press(person, "present-back")
+    assert not show.wrong_answer.is_active
+    assert show.stop.state.revealed
+
+
+@pytest.mark.long
+def test_a_wrong_vote_takes_one_press_in_both_directions(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION + AT_ONCE)
+    decide(person, right=1, wrong=2)
+    shows_endings = []
+    for key in ("present-next", "present-next", "present-back", "present-back"):
+        press(person, key)
+        watch(person, show)
+        shows_endings.append(show.wrong_answer.offers_story)
+    assert shows_endings == [True, False, True, False]
+    assert show.awaits_vote
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_space_plays_the_story_of_the_other_ending(person: Person, tmp_path: Path) -> None:
+    show = reveal(person, tmp_path, DECISION + AT_ONCE)
+    click_remote(person, "F11", "Right")
+    finish_search(show)
+    assert PLAYS_STORY in projected(person)
+    click_remote(person, "Space")
+    player = show.wrong_answer.player
+    assert (player.sentence, person.session.playback.playing) == (player.story.opening, True)
+    watch(person, show)
+    press(person, "present-next")
+    assert player.endings.isVisible()
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_the_other_ending_never_shows_only_one_run(person: Person, tmp_path: Path) -> None:
+    show = show_endings(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    press(person, "present")
+    resize(person, 1280, 720)
+    view = show.wrong_answer.player.endings.view
+    for height in range(200, 700, 50):
+        view.resize(view.width(), height)
+        view.show_scopes(
+            [side.titled_scope for side in show.wrong_answer.player.story.endings],
+            prefers_cards=False,
+        )
+        assert not view.shows_only_first
+
+
+@pytest.mark.long
+def test_the_strip_keeps_the_other_ending(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION + AT_ONCE)
+    edit_slide(person.window.context, person.window.class_plans, 0)
+    dialog = dialog_of(person)
+    dialog.other_answer.click()
+    dialog.other_answer.click()
+    dialog.title.setText("Another title")
+    dialog.submit()
+    assert show.slide.title == "Another title"
+    assert "other-ending" in person.window.class_plans.path.read_text(encoding="utf-8")

@@ -171,7 +171,10 @@ class StoryStrip(Dialog):
         row.asked.connect(self._toggle_vote)
         for signal in (row.typed, self.title.editingFinished, self.minutes.editingFinished):
             signal.connect(self.apply)
-        self.other_answer.clicked.connect(lambda on: self.apply(choice_edit(shows_other_answer=on)))
+        skips = self._saved.parts[0].choices.skips_to_ending
+        self.other_answer.clicked.connect(
+            lambda on: self.apply(choice_edit(shows_other_answer=on, skips_to_ending=skips))
+        )
         self.contents.textActivated.connect(
             lambda text: self.apply(lambda _: starting_story(self._sources[text]()))
         )
