@@ -3,6 +3,7 @@
 The teacher's sentence replaces the lesson's texts. Otherwise, the class reads only what the lesson has added
 since the previous stop. If all texts of a slide are short, they stand below the picture. If any stop has a
 question or a long text, all of them stand beside it, so that the picture keeps its place.
+Beside small cards, short texts get a narrow column.
 """
 
 import re
@@ -37,6 +38,12 @@ _LONGEST_CAPTION = 200
 _LONGEST_IN_COLUMN = 330
 """A question with more Latin letters in its text and its choices needs a wide column."""
 
+_SHORT_TEXT = 200
+"""With at most this number of Latin letters, a text and its question fit into a narrow column."""
+
+_NARROW_COLUMN, _COLUMN, _WIDE_COLUMN = 0.22, 0.325, 0.52
+"""The widths of the column, as fractions of the slide's width."""
+
 _SENTENCE_START = re.compile(rf"{SENTENCE_END.pattern}|(?=\n\n|\n[-*] )")
 
 
@@ -60,6 +67,8 @@ class SlideText:
     """Whether the sentence about the last event is beside the picture."""
     is_wide: bool = False
     """Whether the text needs more room than the picture."""
+    has_small_cards: bool = False
+    """Whether the usual column would make the cards too small for a hall."""
     hides_picture: bool = False
     """Whether the text needs the whole screen, for code or for all moves of a case."""
     step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)
@@ -92,6 +101,18 @@ class SlideText:
         return self.is_beside or self.question is not None
 
     @property
+    def is_narrow(self) -> bool:
+        """Whether the column gives room to the cards. This holds for all stops of a frame, or for none."""
+        return self.has_small_cards and self.frame is not None and self.frame.is_short
+
+    @property
+    def column_share(self) -> float:
+        """The fraction of the slide's width that a column gets."""
+        if self.is_narrow:
+            return _NARROW_COLUMN
+        return _WIDE_COLUMN if self.is_wide else _COLUMN
+
+    @property
     def for_what_if(self) -> "SlideText":
         """The sentence about the last event, in the place of this text."""
         if self.hides_picture or not self.has_column:
@@ -115,6 +136,8 @@ class SlideFrame:
     """The texts of all stops, as they stand beside the picture."""
     has_column: bool
     is_wide: bool
+    is_short: bool
+    """Whether all texts fit into a narrow column."""
 
 
 def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
@@ -131,7 +154,8 @@ def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
         or any(map(_needs_column, texts))
     )
     is_wide = any(_is_wide(slide, text) for text in texts if not text.hides_picture)
-    return SlideFrame(tuple(map(_in_column, texts)), has_column, is_wide)
+    beside = tuple(map(_in_column, texts))
+    return SlideFrame(beside, has_column, is_wide, all(_is_short(slide, text) for text in beside))
 
 
 def step_number(slide: PreparedSlide, stop: Stop | None) -> int:
@@ -230,6 +254,18 @@ def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
         sum(map(width_in_letters, (*map(without_pointers, prose), question.question, *choices)))
         > _LONGEST_IN_COLUMN
     )
+
+
+def _is_short(slide: PreparedSlide, text: SlideText) -> bool:
+    """Return whether a stop has only a few plain words. Sliders, cases and a lesson's prose need more room."""
+    if text.blocks or text.shows_case or (text.step and text.step.study):
+        return False
+    words = [text.sentence]
+    if slide.run and (question := text.asked):
+        words += question.question, *question.choices(slide.run.lesson.servers).values()
+        if text.explains:
+            words += question.because, *question.brief_facts
+    return sum(map(width_in_letters, words)) <= _SHORT_TEXT
 
 
 def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:

@@ -184,7 +184,7 @@ class Layouts(QObject):
         self._window.caption.setHidden(is_unrelated)
         before = self._picture, self._arrangement.situation
         slide = self._lessons.audience.slide_text
-        self._picture = self._has_stage, slide and slide.is_wide, run and id(run.lesson)
+        self._picture = self._has_stage, slide and slide.column_share, run and id(run.lesson)
         self._arrangement.set_situation(self._situation())
         if self._picture != before[0] and self._arrangement.situation == before[1]:
             self._show_places()

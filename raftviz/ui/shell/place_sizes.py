@@ -7,7 +7,7 @@ is stored as a factor of the default size.
 from functools import partial
 
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.ui.base.session.arrangement import SLIDE_TEXT, WIDE_SLIDE_TEXT, Place, WindowMode
+from raftviz.ui.base.session.arrangement import Place, WindowMode
 from raftviz.ui.base.widgets.card import GAP
 from raftviz.ui.shell.places import Splitter
 from raftviz.ui.shell.window_parts import WindowParts
@@ -19,6 +19,9 @@ _COLUMN, _WIDE_COLUMN = (300, 0.236, 400), (340, 0.3, 560)
 
 The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.
 """
+
+_PRESENTED_COLUMN = 0.325
+"""The width of the side column in presenter mode without slides, as a fraction of the window's width."""
 
 _MOST_WIDTH = 0.4
 """With large text, the side column has at most this fraction of the window's width."""
@@ -89,7 +92,7 @@ class PlaceSizes:
     def _column_width(self) -> float:
         window, text = self._window, self._lessons.audience.slide_text
         if self._arrangement.situation.mode is WindowMode.PRESENTER:
-            return (WIDE_SLIDE_TEXT if text and text.is_wide else SLIDE_TEXT) * window.width()
+            return (text.column_share if text else _PRESENTED_COLUMN) * window.width()
         places = {self._arrangement.places[panel] for panel in self._arrangement.column}
         least, share, most = _COLUMN if places <= {Place.SELECTION, Place.HISTORY} else _WIDE_COLUMN
         width = min(max(least, share * window.width()), most) * self.text_scale

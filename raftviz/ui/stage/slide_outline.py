@@ -30,6 +30,12 @@ _WIDE_STAGE = 2
 _WIDEST_RING = 1.15
 """A ring gains nothing from more width than this multiple of its height."""
 
+_BESIDE_COLUMN = 822, 589
+"""The size of the stage beside the usual column of a slide at 1280×720. Larger screens have its proportions."""
+
+_SMALL_CARDS = 1 / 29
+"""Cards are small if their text has less than this part of the height."""
+
 
 @attrs.frozen(eq=False)
 class SlideOutline:
@@ -38,6 +44,15 @@ class SlideOutline:
     ring: RingOutline
     cards: CardsOutline
     has_cards: bool
+
+    @property
+    def has_small_cards(self) -> bool:
+        """Whether the usual column of a slide takes width that the cards need."""
+        (width, height), rows = _BESIDE_COLUMN, len(self.cards.whole.rows)
+        room = self.logs_share(width, height) * width
+        needs = self.cards.needs.arranged(room, height, rows)
+        size = min(needs.size_in(height, rows), _SMALL_CARDS * height)
+        return self.has_cards and room < size * needs.width
 
     def logs_share(self, width: float, height: float) -> float:
         """Return the part of the stage's width that the cards get."""

@@ -13,9 +13,6 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.reference.panel_titles import PanelId
 
-SLIDE_TEXT, WIDE_SLIDE_TEXT = 0.325, 0.52
-"""The width of the side column in presenter mode, as a fraction of the window's width."""
-
 
 class Place(Enum):
     """A part of the window that shows one panel at a time. The value is its title."""

@@ -1,5 +1,6 @@
 """Arranges a slide for a hall: its title, a large picture, and one text below or beside the picture."""
 
+import attrs
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.core.explain.captions.point import StagePoint
@@ -86,6 +87,8 @@ class SlideLayout(QObject):
                 text = SlideText()
             elif is_aside:
                 text = text.for_what_if
+            if text.has_column and (outline := show.cache.outline_of(show.slide, slide.session)):
+                text = attrs.evolve(text, has_small_cards=outline.has_small_cards)
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
             window.stage.set_slide_outline(show.cache.outline_of(show.slide, session))
             if stop is not None:  # Only the later entries of a moment are known.

@@ -118,3 +118,29 @@ def test_a_tall_question_does_not_shrink_the_stops_before_it(person: Person, tmp
     first = shown(person, QLabel)[0].font().pointSizeF()
     next_stop(person)
     assert first > shown(person, QLabel)[0].font().pointSizeF()
+
+
+REQUESTS = "".join(f"  request x={n} to S1\n" for n in range(11)) + "  run 100ms\n"
+SHORT_TEXTS = LATE_QUESTION.replace("A long text. " * 11, "")
+WIDE_CARDS = SHORT_TEXTS.replace('  bookmark "first"', f'{REQUESTS}  bookmark "first"')
+
+
+@pytest.mark.parametrize(
+    ("slide", "is_narrow"),
+    [
+        (WIDE_CARDS, True),
+        (WIDE_CARDS.replace("A long text. ", "A long text. " * 20), False),
+        (SHORT_TEXTS, False),
+    ],
+    ids=["short texts", "a long text", "large cards"],
+)
+def test_short_texts_give_room_to_small_cards(person: Person, tmp_path: Path, slide, is_narrow):
+    ask(person, tmp_path, slide, presents=True)
+    resize(person, 1280, 720)
+    widths = set()
+    for _ in range(3):
+        shown(person, QLabel)
+        widths.add(person.window.stage.width())
+        next_stop(person)
+    (width,) = widths
+    assert (width > 0.7 * person.window.width()) == is_narrow

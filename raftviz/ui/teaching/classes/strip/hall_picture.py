@@ -20,7 +20,6 @@ from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.tools.experiments.sweep import run_study
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.arrangement import SLIDE_TEXT, WIDE_SLIDE_TEXT
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -31,7 +30,7 @@ from raftviz.ui.stage.slide_outline import SlideOutline
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_outlines import SlideOutlines
 from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
-from raftviz.ui.teaching.lessons.column.step_page import ALONE_SCALE, SLIDE_SCALE
+from raftviz.ui.teaching.lessons.column.step_page import largest_scale
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
@@ -110,7 +109,8 @@ class HallPicture(QFrame):
             session.history.hidden_variants |= hidden_variants(slide.run.lesson, slide.run.steps)
         if session.compared is not None:
             session.compared.seek(session.compared.simulate_until(session.time_us))
-        text = slide_text(slide, stop)
+        has_small_cards = bool(outline and outline.has_small_cards)
+        text = attrs.evolve(slide_text(slide, stop), has_small_cards=has_small_cards)
         point = shown_point(session, session.told_moment, text.caption)
         picture = yield from self._painting(slide, text, point, outline)
         question = without_markup(slide_question(text.asked)) if text.asked else ""
@@ -120,7 +120,7 @@ class HallPicture(QFrame):
         self, slide: PreparedSlide, text: SlideText, point: StagePoint, outline: SlideOutline | None
     ) -> Generator[None, None, QPixmap]:
         is_alone = text.hides_picture or not slide.has_cluster
-        share = (WIDE_SLIDE_TEXT if text.is_wide else SLIDE_TEXT) * text.has_column
+        share = text.column_share * text.has_column
         width = 0 if is_alone else round((1 - share) * self.width())
         self._layout.setContentsMargins(8, 8, self.width() - width + 8, 8)
         self._show_picture(slide, outline, QSize(width, self.height()))
@@ -138,7 +138,7 @@ class HallPicture(QFrame):
             texts = text.frame.texts if text.frame else ()
             alike = [other for other in texts if other.hides_picture == text.hides_picture]
             samples = [self._column(slide, other) for other in alike or [text]]
-            largest = (ALONE_SCALE if is_alone else SLIDE_SCALE) * self._font_scale
+            largest = largest_scale(text, is_alone=is_alone) * self._font_scale
             self._measured = key, shared_sizes(samples, room, largest)
             for sample in samples:
                 delete(sample)

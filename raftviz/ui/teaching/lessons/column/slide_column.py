@@ -55,6 +55,8 @@ class SlideColumn(QWidget):
         self._texts, self._lower = _ColumnPart(texts, self), _ColumnPart(lower, self)
         self.has_sliders = has_sliders
         self.has_question = bool(lower) and not has_sliders
+        self.fits = False
+        """Whether the text and the question have fitted into their room. Sliders can grow later."""
         self._zooms: list[PageZoom] = []
         # The result of sliders grows downwards. A question stands on the bottom of the column.
         order = (self._lower, None) if has_sliders else (None, self._lower)
@@ -96,6 +98,7 @@ class SlideColumn(QWidget):
         height -= lower.fit(QSize(width, height - least), sizes.scale)
         bottom = max(0, min(margin, height - least))
         height -= bottom + texts.fit(QSize(width, height - bottom), sizes.scale)
+        self.fits = height >= 0
         self._column.setContentsMargins(0, max(0, min(margin, height)), _RIGHT_MARGIN, bottom)
 
 

@@ -39,10 +39,17 @@ from raftviz.ui.teaching.lessons.questions.case_card import CaseCard
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
-SLIDE_SCALE, ALONE_SCALE = 1.85, 3.2
-"""The largest size of a slide's text beside the picture and without a picture, at 1280×720 pixels."""
+_NARROW_SCALE, _SLIDE_SCALE, _ALONE_SCALE = 1.5, 1.85, 3.2
+"""The largest size of a slide's text in a narrow column, in another column and without a picture, at 1280×720 pixels."""
 _WITHOUT_STAGE = 1.5
 """Without a cluster, the text is larger by this factor."""
+
+
+def largest_scale(text: SlideText, *, is_alone: bool) -> float:
+    """Return the largest type size for the text of a slide, as a factor of the normal one."""
+    if is_alone:
+        return _ALONE_SCALE
+    return _NARROW_SCALE if text.is_narrow else _SLIDE_SCALE
 
 
 class StepPage(StepArea):
@@ -261,6 +268,7 @@ class StepPage(StepArea):
         self.show_page(page)
         if moves := self._moves:
             moves.changed.connect(self._show_newest_move)
+        self._allow_scroll_bar(allowed=True)
         if audience.is_enlarged:
             self._zoom = PageZoom(page)
             self.enlarge()
@@ -289,10 +297,18 @@ class StepPage(StepArea):
         scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
         if isinstance(page, SlideColumn) and audience.slide_text:
             is_alone = scale > 1 or audience.slide_text.hides_picture
-            largest = (ALONE_SCALE if is_alone else SLIDE_SCALE) * audience.slide_zoom
+            largest = largest_scale(audience.slide_text, is_alone=is_alone) * audience.slide_zoom
             page.arrange(self.size(), self._slide_sizes(audience.slide_text, largest))
+            # A scroll bar would make a narrow column wrap more, and so keep itself necessary.
+            self._allow_scroll_bar(allowed=not (audience.slide_text.is_narrow and page.fits))
         elif self._zoom is not None:
             self._zoom.set_scale(scale * _PROJECTOR_SCALE)
+
+    def _allow_scroll_bar(self, *, allowed: bool) -> None:
+        policies = Qt.ScrollBarPolicy
+        policy = policies.ScrollBarAsNeeded if allowed else policies.ScrollBarAlwaysOff
+        if policy != self.verticalScrollBarPolicy():
+            self.setVerticalScrollBarPolicy(policy)
 
     def _slide_sizes(self, text: SlideText, largest: float) -> ColumnSizes:
         """Measure the columns of all stops, unless their sizes are known."""

@@ -88,6 +88,8 @@ class PollForm(QWidget):
         typed = max((row + 1 for row, hands in enumerate(self.hands) if hands.value()), default=0)
         self.setFocusProxy(self.hands[typed % len(self.hands)])
         text = "Show what happens" if run.lesson.has_cluster else "Show the answer"
+        if on_slide and (slide := lessons.audience.slide_text) and slide.is_narrow:
+            text = "Continue"
         button = link_button if on_slide else option_button
         self.done: QPushButton = button(text, submit)
         self.again: QPushButton = button(
