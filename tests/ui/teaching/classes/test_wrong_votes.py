@@ -29,7 +29,6 @@ from tests.ui.teaching.classes.class_window import (
     press,
     projected,
 )
-from tests.ui.teaching.classes.what_if_bar import present
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -113,8 +112,10 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen", "shipped")
-def test_a_vote_that_only_delays_plays_before_rafts_ending(person: Person) -> None:
-    show = present(person, "class-of-45-minutes", 3)
+def test_a_vote_that_only_delays_plays_before_rafts_ending(person: Person, tmp_path: Path) -> None:
+    slide = "[Again](lesson:a-leader-falls#the-candidate-asks-again)"
+    stops = "  ```{stops} current other-answer\n  the-candidate-asks-again question: Vote.\n  ```"
+    show = ask(person, tmp_path, f"{slide}\n\n{stops}", presents=True)
     decide(person, right=1, wrong=2)
     show.forward()
     finish_search(show)
