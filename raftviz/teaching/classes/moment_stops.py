@@ -19,7 +19,7 @@ from raftviz.teaching.classes.stop_choices import (
     stop_name,
     unknown_stops,
 )
-from raftviz.teaching.classes.story_spoilers import can_depend_on_majority
+from raftviz.teaching.classes.story_spoilers import asks_for_win, can_depend_on_majority
 from raftviz.teaching.classes.story_steps import STEP_NAME, step_sentence
 from raftviz.teaching.lessons.model.blocks import ViewDirective
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
@@ -135,9 +135,10 @@ def _with_question(
     """Return the stops with what the class sees of the question. Add missing stops for it and its answer."""
     asked, known, asking = prediction.asked, prediction.known, run.state
     is_played = any(STEP_NAME.fullmatch(stop.name) for stop in stops)
-    hides_hints = is_played and can_depend_on_majority(prediction.question)
-    before = _without_question(run, asked, hides_conclusions=hides_hints)
+    hides_hints = can_depend_on_majority(prediction.question)
+    approach = _without_question(run, asked, hides_conclusions=hides_hints)
     after = _without_question(run, asked, hides_conclusions=False)
+    before = approach if is_played else after  # An author's stop can be about a conclusion.
     correct = CorrectAnswer(prediction.correct, int(known.time_us), known.count - asked.count)
     run.current.answers[0] = Answer(
         prediction.question, -1, correct, asked.branch, known.count, by_lesson=True
@@ -158,6 +159,8 @@ def _with_question(
     if prediction.question.kind == "decide" and not choices.only_bookmarks:
         # These stops show more than the server knows. Keep only those with a sentence of their own.
         earlier = [stop for stop in earlier if stop.sentence or stop.name in choices.sentences]
+    if earlier and asks_for_win(prediction.question):  # Any tally shows how many votes are needed.
+        earlier[-1] = attrs.evolve(earlier[-1], state=approach)
     question = rest.pop(0) if rest and rest[0].cursor == asked else Stop(asked, name="question")
     if known == asked and not choices.only_bookmarks:  # Show the answer in the question's picture.
         rest.insert(0, Stop(known, name="answer"))
@@ -179,4 +182,4 @@ def _with_question(
     # The note of a played step has only facts. A decision needs the room for its own facts.
     if prediction.question.kind == "decide" or not STEP_NAME.fullmatch(question.name):
         question = attrs.evolve(question, sentence="")
-    return [*earlier, attrs.evolve(question, state=asking), *later]
+    return [*earlier, attrs.evolve(question, state=asking, approach=approach), *later]

@@ -57,6 +57,12 @@ def can_depend_on_majority(question: Question) -> bool:
     return decision is None or decision.name in _BY_MAJORITY
 
 
+def asks_for_win(question: Question) -> bool:
+    """Return whether a question asks if a candidate has enough votes."""
+    decision = question.decision if isinstance(question, DecisionQuestion) else None
+    return decision is not None and decision.name == d.LEAD
+
+
 def _gives_away(step: Moment, milestones: Milestones, question: Question) -> bool:
     """Return whether the whole sentence of a step can state the rule or the result that a question asks for."""
     if not step.count:

@@ -60,3 +60,29 @@ def test_each_suggested_decision_can_be_asked():
 def test_homework_asks_the_same_decision(message):
     run = LessonRun(decode_lesson(question_lesson(slide_of(message)).encode(), ""))
     assert run.shown_decision.flight.source == 3
+
+
+ELECTION = """```{stops} bookmarks
+```
+```{moment}
+at: 0 ms
+ask: rival
+```
+```{session}
+raft 1
+cluster 5
+whiteboard on
+elect S2 with S3
+bookmark "rival"
+elect S5 with S4
+bookmark "tie"
+```
+"""
+
+
+def test_the_way_to_a_question_does_not_show_how_many_votes_are_needed():
+    slide = prepared(slide_of("RequestVoteResponse S4 -> S5", ELECTION))
+    rival, question = slide.stops[:2]
+    for stop in rival, attrs.evolve(rival, state=question.approach):
+        slide.restore(stop)
+        assert slide.session.moment.secrecy.hides_conclusions
