@@ -58,10 +58,23 @@ class TestAtAnOpenQuestion:
         ask(person, *FOUR)
         ask(person, "Lost message…", "Heartbeat S1 → S2")
         person.window.controller.dispatch(Crash(1))
-        ask(person)
         person.press("Esc")
         assert (show.stop, show.shown.run.progress.poll.hands) == (stop, hands)
         assert not offered(person.window)
+
+    @pytest.mark.parametrize("titles", [(), FOUR])
+    def test_escape_from_the_choices_keeps_the_experiment(
+        self, person: Person, show, titles
+    ) -> None:
+        if titles:
+            ask(person, *titles)
+        else:
+            show.detours.perform(Crash(2))
+        experiment = show.detours.current
+        ask(person)
+        person.press("Esc")
+        assert not offered(person.window)
+        assert person.session is experiment
 
     @pytest.mark.usefixtures("show")
     def test_half_of_a_fresh_cluster_elects_no_leader(self, person: Person) -> None:

@@ -270,8 +270,10 @@ class WhatIfBar(QWidget):
             self._modes.enter(Mode(BACK, lambda: self.choices is card, self._return), has_hint=True)
 
     def _return(self) -> None:
+        """Close the choices. An experiment stays, unless it is a mere copy of the slide."""
         self._end_choice()
-        self._detours.leave()
+        if self._detours.is_untouched:
+            self._detours.leave()
 
     @guarded
     def _end_choice(self) -> None:

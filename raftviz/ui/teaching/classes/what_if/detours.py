@@ -145,6 +145,13 @@ class Detours(QObject):
         return self._title if self.current else ""
 
     @property
+    def is_untouched(self) -> bool:
+        """Whether the window shows a copy of the slide in which nothing has been tried or asked."""
+        detour = self.current
+        is_new = isinstance(detour, Detour) and len(detour.branch) == detour.first_count
+        return is_new and not (self._title or self.revealed)
+
+    @property
     def warning(self) -> str:
         """Says that the detour has a bug or a changed rule of its slide. Naming it could answer a question."""
         enabled = self.current.moment.variants if self.current else ()
