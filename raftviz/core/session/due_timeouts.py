@@ -19,6 +19,9 @@ from raftviz.raft.server import Leader, Server
 OWN_MOVES = (acts.ExchangeMove, acts.Release, acts.FinishWrite, acts.Wake, acts.Timeout)
 """The moves that a clock would cause, too. After any other action, failed elections are shown again."""
 
+SHOWN_ELECTIONS = 2
+"""So many elections fail before the others count as repetitions. One would not show that a term keeps rising."""
+
 
 def campaigners(moment: Moment) -> list[int]:
     """Return the servers that would start an election, beginning with the most up-to-date log."""
@@ -42,13 +45,16 @@ def winning_timeouts(moment: Moment) -> Iterator[acts.Action]:
 def other_timeouts(moment: Moment) -> Iterator[acts.Action]:
     """Yield the timeouts that show more than the repetition of a failed election.
 
-    Each server times out once, and again until its term is high enough to depose the leader on its return.
+    Each server times out once, a single one twice, and again until its term is high enough to depose the leader on its return.
     """
-    world, servers, shown = World.aside(moment), campaigners(moment), {*_timed_out(moment)}
+    world, servers, shown = World.aside(moment), campaigners(moment), [*_timed_out(moment)]
     yield from (acts.Elect(server) for server in servers if server not in shown)
     led_term = max(leader_terms(world).values(), default=0)
     for server in servers:
-        if world.hosts[server].server.current_term <= led_term or _changes_leaders(moment, server):
+        is_news = (
+            len(shown) < SHOWN_ELECTIONS or world.hosts[server].server.current_term <= led_term
+        )
+        if is_news or _changes_leaders(moment, server):
             yield acts.Elect(server)
 
 

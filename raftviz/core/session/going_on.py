@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.changes.detection import shown_state
 from raftviz.core.session.client_retries import due_retries, keeps_asking
 from raftviz.core.session.due_timeouts import (
+    SHOWN_ELECTIONS,
     all_get_heartbeats,
     campaigners,
     heartbeats_to_deadline,
@@ -132,7 +133,8 @@ def _repetition(record: Record) -> str:
 
 
 def _was_attempted(repetition: str, moment: Moment) -> bool:
-    """Return whether such an attempt has happened since the last action."""
+    """Return whether such an attempt has been shown often enough since the last action."""
+    missing = SHOWN_ELECTIONS if repetition == ELECTIONS_REPEAT else 1
     for record in moment.branch.records_before(moment.count):
         if isinstance(record.event, Acted):
             break
@@ -140,7 +142,9 @@ def _was_attempted(repetition: str, moment: Moment) -> bool:
             matters(sent, moment) for sent in record.flights
         )
         if is_attempt and _repetition(record) == repetition:
-            return True
+            missing -= 1
+            if not missing:
+                return True
     return False
 
 

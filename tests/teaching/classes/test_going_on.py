@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.explain.captions.point import shown_point
+from raftviz.core.explain.wordings.read_text import LACKS_WRITE, MAY_BE_OUTDATED
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
 from raftviz.core.session.ways_on import NEXT_WRITE, WITH_OPTION
@@ -27,20 +28,49 @@ def what_if(start, actions, options=""):
     return play(detour_from(played(start, f"5 no_op=off {options}").moment, SLIDE), actions)
 
 
+def headline(detour):
+    return str(shown_point(detour, detour.told_moment).headline.phrase)
+
+
 def sentences(detour):
     told = []
     while not detour.standstill:
         detour.go_forward()
-        told.append(str(shown_point(detour, detour.told_moment).headline.phrase))
+        told.append(headline(detour))
         assert len(told) < 40
     return told
 
 
 @with_both
-def test_the_step_of_an_isolated_follower_names_its_new_term(start):
-    (sentence,) = sentences(what_if(start, "partition S2"))
-    assert sentence.startswith("S2")
-    assert "in term 2" in sentence
+def test_each_step_of_an_isolated_follower_names_its_new_term(start):
+    told = sentences(what_if(start, "partition S2"))
+    for term, sentence in zip((2, 3), told, strict=True):
+        assert sentence.startswith("S2")
+        assert f"in term {term}" in sentence
+
+
+@pytest.mark.parametrize("mishap", ["request", "response"])
+def test_all_lost_messages_of_a_move_are_told(mishap):
+    detour = what_if(BOARD, f"{BOOK}; copy S1 -> S2 S3 S4 S5 but lose {mishap}")
+    assert "S2, S3, S4 and S5" in headline(detour)
+
+
+@pytest.mark.parametrize("reads", ["log", "index"])
+@pytest.mark.parametrize(
+    ("copies", "risk"),
+    [(1, LACKS_WRITE), (2, MAY_BE_OUTDATED)],
+)
+def test_a_read_at_a_follower_names_the_leader_and_the_risk(reads, copies, risk):
+    booked = "; ".join([BOARD, BOOK, *copies * ["copy S1 -> S2 S3"]])
+    sentence = headline(what_if(booked, "request get to S2", f"machine=seats reads={reads}"))
+    assert "the leader S1" in sentence
+    assert sentence.endswith(risk.format(me="S2", entries="Ann's booking"))
+
+
+def test_with_the_clock_a_rejected_read_names_the_risk():
+    assert MAY_BE_OUTDATED.format(me="S2") in " ".join(
+        sentences(what_if(CLOCK, "request get to S2", "machine=seats reads=log"))
+    )
 
 
 @with_both

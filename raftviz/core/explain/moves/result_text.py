@@ -20,6 +20,7 @@ from raftviz.core.explain.wordings.clauses import Voice, shared
 from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.explain.wordings.count_text import is_unusual
 from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
+from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.explain.wordings.retry_text import retry_sentence
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
@@ -27,14 +28,14 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.reach import OF_RESULT, Mishap
 from raftviz.core.sim.moment_counts import hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
-from raftviz.raft.extensions.reasons import LEARNER_TOO_SLOW, LEAVE_CLUSTER
+from raftviz.raft.extensions.reasons import ASK_READ_INDEX, LEARNER_TOO_SLOW, LEAVE_CLUSTER
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
@@ -138,6 +139,7 @@ class _MoveTeller:
             yield self._told(commit)
         yield from self._rejection()
         yield from self._mishap()
+        yield from self._read_at_follower()
         yield from self._election()
         yield from waiting
         for number, record, _ in self._received:
@@ -271,6 +273,27 @@ class _MoveTeller:
             sentence = paragraph(ChangeText(commit, self._moment).sentence, remark)
             yield MoveResult(losses[-1] if losses else commit.number, sentence, "§8")
 
+    def _read_at_follower(self) -> Iterator[MoveResult]:
+        """Tell that a server has left a read to the leader, and what its own answer would risk."""
+        for number, record, client in self._received:
+            because = record.find(why.SEND_TO_LEADER) or record.find(ASK_READ_INDEX)
+            if not (because and (risk := local_read_risk(self._moment, number))):
+                continue
+            assert isinstance(record.after, Host)
+            leader = record.after.server.leader_id
+            if because.reason is ASK_READ_INDEX:
+                template = "Before {me} answers {client}, it asks the <leader> {leader} what is <committed>."
+            elif leader:
+                template = (
+                    "{me} did not answer the read, but sent {client} to the <leader> {leader}."
+                )
+            else:
+                yield MoveResult(number, paragraph(because.phrase, risk), "§8")
+                continue
+            names = {"me": record.part, "client": client, "leader": leader}
+            sentence = say(template, **{key: self._name(at) for key, at in names.items()})
+            yield MoveResult(number, paragraph(sentence, risk), "§8")
+
     def _skipped_repeat(self, commit: Change) -> Iterator[MoveResult]:
         """Say that a leader has committed a repeated request, but has not executed it again."""
         leader, last = self._hosts[self._moment.branch[commit.number].part], commit.entries[-1]
@@ -304,9 +327,9 @@ class _MoveTeller:
             event, after = record.event, record.after
             held = [flight for flight in record.flights if isinstance(flight, HeldFlight)]
             if isinstance(event, Lost):
-                flight = event.flight
-                template = "The message from {source} was lost, so {target} learns nothing from it."
-            elif held and self._moment.staging.hides_moves:
+                yield MoveResult(number, self._losses(event.flight), "§5.1")
+                continue
+            if held and self._moment.staging.hides_moves:
                 flight = held[0]
                 template = "The network delays the message from {source} to {target}."
             elif held:
@@ -320,6 +343,21 @@ class _MoveTeller:
                 continue
             ends = {"source": self._name(flight.source), "target": self._name(flight.target)}
             yield MoveResult(number, say(template, **ends), "§5.1")
+
+    def _losses(self, first: Flight) -> Text:
+        """Tell a lost message, together with the move's other losses from its sender or to its receiver."""
+        events = (record.event for _, record in self._move.records)
+        lost = [event.flight for event in events if isinstance(event, Lost)]
+        sources = sorted({flight.source for flight in lost if flight.target == first.target})
+        targets = sorted({flight.target for flight in lost if flight.source == first.source})
+        template = "The message from {source} was lost, so {target} learns nothing from it."
+        if sources[1:]:
+            template = "The messages from {source} were lost, so {target} learns nothing from them."
+            targets = [first.target]
+        elif targets[1:]:
+            template = "The messages from {source} were lost, so {target} learn nothing from them."
+        names = self._naming.mentions
+        return say(template, source=names(sources), target=names(targets))
 
     def _quiet_results(self) -> Iterator[MoveResult]:
         for number, record in self._move.records:

@@ -12,6 +12,7 @@ from raftviz.core.explain.wordings import count_text
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
 from raftviz.core.explain.wordings.clauses import Clause, Voice
 from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
+from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.clients.client_names import is_named_after
@@ -144,7 +145,8 @@ class ChangeText:
             case Kind.WIN:
                 return count_text.voters_words(change, moment)
             case Kind.REDIRECT if change.because and self.wording.past:
-                return change.because.say("{known_leader}.")
+                risk = local_read_risk(moment, change.number)
+                return paragraph(change.because.say("{known_leader}."), risk)
             case Kind.COPY:
                 return count_text.copies_words(change, moment, self._meaning)
             case Kind.DELETION:
