@@ -166,6 +166,9 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
     words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS
     if is_mixed:
         words = {**words, _HIDDEN: ("not shown",)}
+    if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
+        stored = {PointerLook(name): POINTER_WORDS[name] for name in names - {"read_index"}}
+        words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
     return tuple([tuple([(look, words[look]) for look in group]) for group in groups])
 
 

@@ -90,7 +90,7 @@ def _pointer_lines(row: LogRow) -> Iterator[str]:
         yield f"A read waits with the read index {read_index}"
     names = {"match_index": "matchIndex", "next_index": "nextIndex"}
     if stored := [f"{names[name]} {index}" for name, index in row.pointers if name in names]:
-        yield f"The leader stores for {row.head.name}: {', '.join(stored)}"
+        yield f"The leader {row.index_owner} stores for {row.head.name}: {', '.join(stored)}"
 
 
 def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:

@@ -25,11 +25,18 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
     has_leader: bool = True
     short_size_words: str = ""
     is_provisional: bool = False
+    names: str = ""
 
     @property
     def words(self) -> str:
         """The size and the conclusion, such as “2 servers, cannot commit”."""
         return ", ".join((self.size_words, *self.verdicts[:1]))
+
+    @property
+    def named_words(self) -> tuple[str, ...]:
+        """The wordings for a place that could belong to another side, from the longest to the shortest."""
+        named = [f"{self.names}: {verdict}" for verdict in self.verdicts]
+        return (*named,) if self.can_commit else (*named, f"{self.names} alone")
 
     @property
     def verdicts(self) -> tuple[str, ...]:
@@ -84,7 +91,10 @@ def side_states(
         if not hides_conclusions and is_certain(moment, network, hosts, can_commit=best.can_commit):
             can_commit = best.can_commit
             is_provisional = _may_reverse(moment, cluster, running, can_commit=can_commit)
-        states.append(SideState(group, words, can_commit, best.has_leader, short, is_provisional))
+        names = " ".join(map(moment.naming.name, group))
+        states.append(
+            SideState(group, words, can_commit, best.has_leader, short, is_provisional, names)
+        )
     return tuple(states)
 
 

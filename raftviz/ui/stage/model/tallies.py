@@ -32,6 +32,9 @@ LABELS = {Counted.VOTES: "votes", Counted.PRE_VOTES: "pre-votes", Counted.READ: 
 
 SO_FAR = "so far"
 
+_CONFIRMED = "confirmed"
+"""The label of a read before “so far”, which cannot follow a question."""
+
 _DETAILS: dict[Counted, Detail] = {
     Counted.VOTES: "votes",
     Counted.PRE_VOTES: "votes",
@@ -193,7 +196,8 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     arriving = _arriving_copies(moment, count)
     senders = {host.id: host.id} | {at: _sender(moment, host.id, count, end, at) for at in others}
     index = count.number if count.what is Counted.COPIES else 0
-    tally = Tally(host.id, label_of(count), (), hides_need, index, not count.is_plain)
+    label = _CONFIRMED if hides_need and count.what is Counted.READ else label_of(count)
+    tally = Tally(host.id, label, (), hides_need, index, not count.is_plain)
     rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
         names = tuple([moment.naming.name(senders[at]) for at in senders if at in group.agreed])

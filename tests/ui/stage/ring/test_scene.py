@@ -16,6 +16,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
+from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
 from raftviz.ui.stage.model.cards.waits import waits_of
@@ -23,6 +24,7 @@ from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.frames import RingPictures
+from raftviz.ui.stage.ring.glyphs import side_words
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
@@ -388,6 +390,15 @@ def test_both_sides_of_a_partition_have_room_for_their_words(servers: int, size)
     seen, ids = world(servers), tuple(range(1, servers + 1))
     perform(seen, acts.Partition((ids[: servers // 2],)))
     assert [bool(sign.area.caption.h) for sign in picture(seen, size=size).sides] == [True, True]
+
+
+def test_words_that_reach_across_the_tear_name_their_server() -> None:
+    seen = world(5)
+    perform(seen, acts.Partition(((2,),)))
+    (sign,) = (it for it in picture(seen, size=(150.0, 420.0)).sides if it.side.servers == (2,))
+    assert not sign.area.surrounds(sign.area.caption)
+    (label,) = (it for it in side_words(sign, LIGHT, FixedTypeface()) if isinstance(it, Label))
+    assert label.text.startswith("S2")
 
 
 @pytest.mark.parametrize("size", [SIZE, (580.0, 460.0)])

@@ -107,6 +107,11 @@ def test_a_tally_without_its_empty_slots_is_only_drawn_with_the_words_so_far(scr
         assert sum("so far" in str(it.key) for it, _, _ in shapes.tallies(signs)) == len(signs)
 
 
+def test_a_read_without_its_empty_slots_asks_no_question():
+    (words,) = words_after(READS, secrecy=OPEN_QUESTION)
+    assert words.startswith("“confirmed so far”")
+
+
 def test_a_narrow_ring_names_a_voter_that_counts_twice():
     script = with_variant(f"{ASKS}; reach S1 -> S2", "votes_counted_not_set")
     (sign,) = ring_at(now(run_of(script)), (270.0, 535.0)).tallies

@@ -105,6 +105,8 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     facts: Lines = ()
     machine_facts: Lines = ()
     """What follows the facts for a short time. No line is reserved for it, so it moves nothing."""
+    index_owner: str = ""
+    """The name of the leader that stores the matchIndex and the nextIndex among the ``pointers``."""
 
 
 class Extent(msgspec.Struct, frozen=True, gc=False):
@@ -228,6 +230,7 @@ class RowBuilder:
         pointers: Mapping[int, Pointers],
         *,
         has_values: bool,
+        index_owner: str,
     ) -> Iterator[LogRow]:
         """Yield the rows. All that a row depends on besides its host must be in ``shared`` or ``basis``."""
         moment, hosts = state.moment, state.cluster.hosts
@@ -251,7 +254,8 @@ class RowBuilder:
                 lagging_learners(state, host.server),
                 skipped_followers(state, host.server),
             )
-            basis = shown, lines, indexes, incoming, commits, clients, tally, lagging
+            owner = index_owner if indexes and indexes[0][0] != "read_index" else ""
+            basis = shown, lines, indexes, owner, incoming, commits, clients, tally, lagging
             if last is None or last[0] is not host or last[1] != basis:
                 skipped = shown_skips(state, host)
                 body = _body(state, host, known_commit(state, host))
@@ -265,6 +269,7 @@ class RowBuilder:
                     incoming,
                     facts_of(state, host, body.known),
                     machine_facts(state, host, skipped) if has_machine_facts or skipped else (),
+                    owner,
                 )
                 last = self._last[server] = host, basis, row
             yield last[2]
@@ -298,14 +303,17 @@ def logs_table(
     if focus.check and not shows_check(state, focus.check, focus):
         focus = replace(focus, check=None)
     election = election_of(state, subject)
-    pointers = _pointers(state, leaders, selected, request)
+    leader, followers = _chosen_leader(state, leaders, selected, request)
+    # On the card of another leader, the indexes would look like its own.
+    pointers = _pointers(state, leader, {*followers}.difference(host.id for host in leaders))
+    owner = moment.naming.name(leader.id) if leader else ""
     # On a slide, another line would change the size of all texts.
     is_chosen = request is not None or isinstance(selected, PickedServer)
     selects_pointers = bool(pointers) and is_chosen and not state.has_brief_notes
     news = news_of(state, focus, election)
     title = machine_title(state)
     builder = builder or RowBuilder()
-    rows = tuple(builder.rows(state, news, pointers, has_values=bool(title)))
+    rows = tuple(builder.rows(state, news, pointers, has_values=bool(title), index_owner=owner))
     logs = _logs(rows)
     extent = builder.extent_of(tuple(logs))
     return LogsTable(
@@ -391,7 +399,8 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
             pointers += (("next_index", next_index[server]),)
         note = note_of(state, host, news.get(server, ()))
         facts = facts_of(state, host, body.known)
-        rows.append(LogRow(server, head_of(state, host), body, note, pointers, facts=facts))
+        head, owner = head_of(state, host), state.moment.naming.name(you) if pointers else ""
+        rows.append(LogRow(server, head, body, note, pointers, facts=facts, index_owner=owner))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
@@ -495,11 +504,8 @@ def _selected_request(state: StageState, selected: Picked | None) -> Flight | No
     return flight if is_request else None
 
 
-def _pointers(
-    state: StageState, leaders: list[Host], selected: Picked | None, request: Flight | None
-) -> dict[int, Pointers]:
+def _pointers(state: StageState, leader: Host | None, followers: set[int]) -> dict[int, Pointers]:
     """Return the read indexes, and the indexes that one leader stores for its followers."""
-    leader, followers = _chosen_leader(state, leaders, selected, request)
     pointers: dict[int, Pointers] = {}
     if leader:
         role = leader.server.as_leader
@@ -508,11 +514,10 @@ def _pointers(
             "next_index": role.next_index,
         }
         for server in followers:
-            if server != leader.id:
-                known = (name for name in stored if name not in leader.unknown)
-                pointers[server] = tuple(
-                    [(name, stored[name][server]) for name in known if server in stored[name]]
-                )
+            known = (name for name in stored if name not in leader.unknown)
+            pointers[server] = tuple(
+                [(name, stored[name][server]) for name in known if server in stored[name]]
+            )
     for server, index in read_indexes(state).items():
         pointers[server] = *pointers.get(server, ()), ("read_index", index)
     return pointers

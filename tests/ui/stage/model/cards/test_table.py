@@ -282,6 +282,12 @@ def test_the_words_of_a_follower_name_the_indexes_of_the_selected_leader():
     assert "matchIndex 1, nextIndex 2" in words
 
 
+def test_the_card_of_a_second_leader_has_no_indexes_of_the_first():
+    table = table_at(now(two_leaders()), PickedServer(4))
+    assert {row.index_owner for row in table.rows if row.pointers} == {"S4"}
+    assert not any(row.pointers for row in table.rows if row.head.is_leader)
+
+
 def test_the_words_of_the_table_name_both_leaders():
     moment = now(two_leaders())
     words = table_words(table_at(moment))
