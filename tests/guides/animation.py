@@ -34,7 +34,7 @@ ELECTION_STEPS = 3
 SIZE = (1280, 720)
 
 START = """raft 1
-cluster 5 seed=4 latency=10..15ms machine=seats
+cluster 5 seed=1 latency=10..15ms machine=seats
 until leader within 2s
 run 40ms
 request "book Ann" to leader
