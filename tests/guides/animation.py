@@ -34,7 +34,7 @@ ELECTION_STEPS = 3
 SIZE = (1280, 720)
 
 START = """raft 1
-cluster 5 seed=1 latency=10..15ms machine=seats
+cluster 5 seed=4 latency=10..15ms machine=seats
 until leader within 2s
 run 40ms
 request "book Ann" to leader
@@ -140,7 +140,9 @@ def commit_indexes(session: Session) -> list[int]:
 
 def first_steps(window: MainWindow) -> Recorder:
     """Commit a booking, crash the leader, step through the election, and go back in time."""
-    recorder, session = Recorder(window), Session.of_scenario(parse_scenario(START))
+    # With this seed, a single candidate follows the crash.
+    scenario = parse_scenario(START.replace("seed=4", "seed=1"))
+    recorder, session = Recorder(window), Session.of_scenario(scenario)
     window.resize(*SIZE)
     window.controller.open(session)
     window.controller.end()

@@ -19,7 +19,7 @@ from raftviz.ui.stage.diagram.exchanges import RESPONSES
 from raftviz.ui.stage.diagram.marks import MarkMaker, is_refused_action
 from raftviz.ui.stage.diagram.model import DiagramScope
 
-PARTING = "the runs part"
+PARTING = "first difference"
 
 _MOST_INDEXED = 3_000
 """In a longer run, indexing the causes would delay the picture, so only the decided message is shown."""

@@ -29,6 +29,9 @@ from raftviz.ui.stage.ring.symbol_data import TallySign
 
 _DIRECTIONS = [(cos(step * pi / 36), sin(step * pi / 36)) for step in range(72)]
 
+_NAME_WIDTHS = 13, 10
+"""The most room for a name such as “have Bob's booking”, and the room if it is scarce, in text sizes."""
+
 _PADDINGS = (6.0, 2.5)
 """The two areas differ in size and in strength, so that they read without colors."""
 
@@ -78,10 +81,12 @@ def groups_sign(
     # Beside a tally, a name would read as its caption.
     near_tallies = [sign.box.grown(4 * font, 4 * font) for sign in tallies]
     for text, servers, term in wanted:
-        half = min(text_width(text, font, bold=True), 10 * font) / 2, 0.7 * font
+        whole = text_width(text, font, bold=True)
+        halves = {(min(whole, most * font) / 2, 0.7 * font) for most in _NAME_WIDTHS}
         taken = [box.grown(font, 2) for _, box, _ in names] + [sign.box for sign in tallies]
         boxes = (
-            (any(map(box.touches, near_tallies)), cost, box)
+            (any(map(box.touches, near_tallies)), -half[0], cost, box)
+            for half in halves
             for cost, box in _places(plan, servers, half, taken)
         )
         if found := min(boxes, default=None):

@@ -10,7 +10,7 @@ from PySide6.QtGui import QPainterPath, QPainterPathStroker
 from raftviz.core.explain.captions.point import point_at
 from raftviz.core.explain.majorities.argument import Argument, ServerGroup
 from raftviz.raft.sentences import say
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, qt_path, qt_pen
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.frame import still_frame
@@ -100,3 +100,14 @@ def test_a_name_keeps_away_from_a_tally():
     tally = TallySign(None, None, Box.around(*best.at(0.5, -1), 2, 2), 0)
     ((_, box, _),) = groups_sign(plan, argument, (tally,)).names
     assert not box.touches(tally.box.grown(30, 30))
+
+
+def test_the_name_of_a_booking_has_room_for_all_its_letters():
+    name = "have Bob's booking"
+    groups = (
+        ServerGroup(frozenset({1, 2, 3}), name, 2),
+        ServerGroup(frozenset({3, 4, 5}), "voters", 3),
+    )
+    sign = groups_sign(layout(SIZE, (1, 2, 3, 4, 5)), Argument(groups, 3, say("")))
+    widths = {text: box.w for text, box, _ in sign.names}
+    assert widths[name] == pytest.approx(text_width(name, sign.font, bold=True))
