@@ -173,9 +173,8 @@ def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> 
         both = (f"{words}: {verdict}" for words in sizes for verdict in verdicts)
         lines = [(*both, *verdicts, *sizes)]
     align = (box.x - area.box.x > size) - (area.box.at(1, 0)[0] - box.x - box.w > size)
-    if not area.surrounds(
-        box
-    ):  # Across the tear, the words can stand beside a server of the other side.
+    if not area.surrounds(box):
+        # Across the tear, the words can stand beside a server of the other side.
         lines[0] = *sign.side.named_words, *lines[0]
         align, edge = 0, Stroke(theme.muted, theme.stroke)
         yield Figure(rounded(box.grown(2, 1), 0.4 * size), edge, _side_tint(sign, theme))
