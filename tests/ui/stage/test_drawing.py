@@ -124,18 +124,23 @@ def misplaced_tokens(diagram: ClusterPicture) -> Iterator[str]:
     plan = diagram.plan
     for sign in diagram.tokens:
         look, lane = sign.way.look, sign.lane
-        start = min(
-            (*plan.servers, *plan.clients), key=lambda address: gap(plan, address, *lane[:2])
-        )
-        is_drawn = any(sign.lane == lane for sign in diagram.lanes)
+        drawn = next((sign for sign in diagram.lanes if sign.lane == lane), None)
         if (
             min(dist(point, (sign.x, sign.y)) for point in lane.points(400)) > 2
-            or start != look.source
-            or not is_drawn
+            or drawn is None
+            or sender_of(plan, drawn) != look.source
         ):
             yield f"“{sign.face.words}” is not on its lane"
         if any(covers(sign.box, server) for server in diagram.servers):
             yield f"“{sign.face.words}” covers a server"
+
+
+def sender_of(plan, sign) -> int:
+    """Return the server or client at which a lane begins, or the line that leads to it around a partition."""
+    start = sign.lane[:2]
+    if sign.around and dist(sign.around[-1], start) <= 2 * plan.token:
+        start = sign.around[0]
+    return min((*plan.servers, *plan.clients), key=lambda address: gap(plan, address, *start))
 
 
 def gap(plan, address: int, x: float, y: float) -> float:

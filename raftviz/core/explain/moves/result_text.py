@@ -288,10 +288,9 @@ class _MoveTeller:
                     "{me} did not answer the read, but sent {client} to the <leader> {leader}."
                 )
             else:
-                yield MoveResult(number, paragraph(because.phrase, risk), "§8")
-                continue
+                template = "{me} did not answer the read, and knew no <leader> to send {client} to."
             names = {"me": record.part, "client": client, "leader": leader}
-            sentence = say(template, **{key: self._name(at) for key, at in names.items()})
+            sentence = say(template, **{key: self._name(at) for key, at in names.items() if at})
             yield MoveResult(number, paragraph(sentence, risk), "§8")
 
     def _skipped_repeat(self, commit: Change) -> Iterator[MoveResult]:
