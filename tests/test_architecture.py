@@ -1,13 +1,14 @@
 """Tests that imports follow the architecture; pyproject.toml defines the layers."""
 
 import ast
+import subprocess
+import sys
 from collections.abc import Iterator
 from graphlib import TopologicalSorter
 from pathlib import Path
 
 import grimp
 import pytest
-from importlinter.cli import EXIT_STATUS_SUCCESS, lint_imports
 
 PURE = ("raft", "core/sim", "core/properties")
 
@@ -23,12 +24,14 @@ FORBIDDEN_CALLS = {"__import__", "exec", "eval", "open", "print", "input"}
 
 
 @pytest.mark.slow
-def test_the_modules_keep_the_import_contracts(
-    clone: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    status = lint_imports(config_filename=str(clone / "pyproject.toml"), no_cache=True)
+def test_the_modules_keep_the_import_contracts(clone: Path) -> None:
+    # The linter disables all loggers of its process. Later tests would miss the warnings about files.
+    linter = "from importlinter.cli import lint_imports_command; lint_imports_command()"
+    command = [sys.executable, "-X", "utf8", "-c", linter, "--no-cache"]
 
-    assert status == EXIT_STATUS_SUCCESS, capsys.readouterr().out
+    result = subprocess.run(command, cwd=clone, capture_output=True, encoding="utf-8", check=False)
+
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 @pytest.mark.slow
