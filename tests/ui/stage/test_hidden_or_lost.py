@@ -9,7 +9,7 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import DARK, LIGHT, contrast
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.grid import LogsRoom
+from raftviz.ui.stage.logs.grid import CardNeeds, LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.pieces import BlockLook, MachineLook, Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
@@ -65,6 +65,14 @@ def test_the_key_says_that_commits_are_hidden_if_an_earlier_step_showed_them(sho
 def test_the_picture_names_the_part_that_a_question_hides(shown, part):
     run = start_lesson(watching(f"show: {shown}") + QUESTION, HEAD % "")
     assert part in hidden_words(run.session)
+
+
+def test_the_narrow_cards_of_a_slide_never_say_hidden_without_naming_the_part():
+    run = start_lesson(watching("show: commit_index") + QUESTION, HEAD % "")
+    table = logs_table(stage_state(run.session.moment))
+    needs = CardNeeds(head=7, width=20, full_width=20, lines=1, headings=1, has_key=True)
+    pieces = logs_pieces(table, grid_for(table, LogsRoom(600, 500, 18, 18, needs=needs)))
+    assert "hidden" not in [piece.look.text for piece in pieces if isinstance(piece.look, TextLook)]
 
 
 def test_a_stale_read_is_red_before_the_lesson_names_its_bug():

@@ -92,8 +92,9 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
 
 def _hidden_row(grid: LogGrid, line: Box) -> Iterator[Piece]:
     size, box = grid.shape.small, line._replace(x=2, w=grid.shape.left - 2)
-    words = fitting(("committed: hidden", "hidden"), size, box.w - 2)
-    yield Piece(TextLook(words, size, align=-1), box)
+    # The word “hidden” alone would read as the heading of the servers.
+    if words := fitting(("committed: hidden", ""), size, box.w - 2):
+        yield Piece(TextLook(words, size, align=-1), box)
 
 
 def committed_tiles(table: LogsTable, grid: LogGrid) -> dict[CommittedLook, Box]:
