@@ -101,6 +101,7 @@ def test_the_tooltip_of_a_message_does_not_cover_its_receiver(person: Person) ->
         )
         covered = Box(*canvas.mapFromGlobal(tip.pos()).toTuple(), tip.width(), tip.height())
         tip.close()
+        tip.deleteLater()  # On Windows, a tooltip has no parent that would delete it.
         assert not covered.touches(canvas.picture.server(sign.way.look.target).box)
 
 
