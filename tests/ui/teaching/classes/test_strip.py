@@ -123,9 +123,11 @@ def test_the_buttons_have_the_same_places_for_adding_and_editing(person, strip):
     assert dialog_of(person).buttons["lesson"].geometry() == place
 
 
-@pytest.fixture
-def clicked_slide(person, strip, monkeypatch):
-    """Click a slide while the window has unsaved moves. Return the list and the played session."""
+def click_slide(person, strip, monkeypatch):
+    """Click a slide while the window has unsaved moves. Return the list and the played session.
+
+    This is no fixture, because events are processed after one. On a slow machine, the slide would open then.
+    """
     strip.submit()
     person.window.controller.open(session := played("5"))
     person.window.controller.dispatch(Crash(1))
@@ -135,15 +137,16 @@ def clicked_slide(person, strip, monkeypatch):
     return slides, session
 
 
-def test_a_double_click_on_a_slide_keeps_the_played_moves(person, clicked_slide):
-    slides, session = clicked_slide
+def test_a_double_click_on_a_slide_keeps_the_played_moves(person, strip, monkeypatch):
+    slides, session = click_slide(person, strip, monkeypatch)
     slides.list.itemActivated.emit(slides.list.item(0))
     dialog_of(person).reject()
     assert (person.session, slides.opening.isActive()) == (session, False)
 
 
-def test_a_click_on_a_slide_says_where_the_played_moves_are(person, clicked_slide, qtbot):
-    qtbot.waitUntil(lambda: person.session is not clicked_slide[1])
+def test_a_click_on_a_slide_says_where_the_played_moves_are(person, strip, monkeypatch, qtbot):
+    _, session = click_slide(person, strip, monkeypatch)
+    qtbot.waitUntil(lambda: person.session is not session)
     assert person.window.statusBar().currentMessage() == KEPT
 
 
