@@ -66,11 +66,6 @@ def test_the_class_takes_45_minutes(slides):
     assert sum(slide.minutes for slide in slides) == 45
 
 
-def test_the_reserve_follows_the_class_and_has_no_minutes(slides):
-    kinds = [(slide.title.startswith("Reserve: "), slide.minutes == 0) for slide in slides]
-    assert kinds == [(False, False)] * 19 + [(True, True)] * 3
-
-
 def test_the_class_takes_about_60_presses_up_to_its_summary(slides):
     assert presses_to_summary(slides) <= 62
 
@@ -85,7 +80,7 @@ def test_a_restart_keeps_only_what_the_slide_puts_on_disk(slides):
 
 def test_each_figure_has_a_slide_with_its_title(slides):
     pages = {
-        SlidePicture.find(slide.picture, lesson_path()).page: slide.title.removeprefix("Reserve: ")
+        SlidePicture.find(slide.picture, lesson_path()).page: slide.title
         for slide in slides
         if slide.picture
     }

@@ -106,7 +106,7 @@ class TestBeginning:
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
-        assert show.progress_text == "Slide 1 of 22 · 3:00 left"
+        assert show.progress_text == "Slide 1 of 22 · 2:00 left"
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
         show = present(person, CLASS, 5, 1)
@@ -283,7 +283,7 @@ class TestIncludedPlans:
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
-        stops = present(person, CLASS, 17, -1).shown.stops
+        stops = present(person, CLASS, 19, -1).shown.stops
         assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
 
     @pytest.mark.usefixtures("discards_window")
@@ -348,7 +348,7 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", [12, 14])
+    @pytest.mark.parametrize("slide", [12, 15])
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: int) -> None:
         show = present(person, CLASS, slide)
