@@ -90,18 +90,20 @@ class SessionBackup:
             self._lock.close()
             self._lock = None
 
-    def close(self) -> None:
-        """Keep the backup when the session is closed.
+    def close(self) -> "UnsavedSession | None":
+        """Keep the backup when the session is closed, and return it.
 
         If there are too many backups, delete the oldest ones.
         """
         if self._lock is None:
-            return
+            return None
         with contextlib.suppress(OSError):
             (self._folder / _CLOSED).touch()
         self.release()
-        for old in unsaved_sessions(self._parent)[MOST_KEPT:]:
+        backups = unsaved_sessions(self._parent)
+        for old in backups[MOST_KEPT:]:
             old.delete()
+        return next((backup for backup in backups if backup.folder == self._folder), None)
 
     def drop(self) -> None:
         """Delete the backup, because the session has no unsaved changes."""

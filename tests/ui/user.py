@@ -38,6 +38,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.server import Leader
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.activities import (
+    Activity,
+)
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.base.files.controller import SessionCopies
 from raftviz.ui.base.session.controller import SessionController
@@ -321,6 +324,7 @@ class SharedWindow:
         window.controller.clock = self._clock
         window.lessons.progress.store = ProgressStore()
         window.controller.open(session)
+        window.activities.forget(*Activity)
         self._show()
         window.layouts.reset()
         window.mode_hint.hide()

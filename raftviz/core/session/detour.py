@@ -53,7 +53,7 @@ class Detour(Session):
         self._has_gone_on = False
         self.first_count = self.count
         """The number of events before the teacher's first action."""
-        self.spoilers.of_lesson = self._secrecy
+        self.spoilers.of_story = self._secrecy
         self.spoilers.staged = lambda: Staging(
             is_slide=moment.staging.is_slide, labels=moment.staging.labels
         )
@@ -132,7 +132,7 @@ def detour_from(moment: Moment, secrecy: Secrecy) -> Detour:
     session = Session(checker.history, checker)
     session.restore_cursor(Cursor(session.branch, moment.count, moment.time_us))
     session.spoilers.staged = lambda: Staging(is_slide=True)
-    session.spoilers.of_lesson = lambda: secrecy
+    session.spoilers.of_story = lambda: secrecy
     return Detour(session)
 
 

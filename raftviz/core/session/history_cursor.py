@@ -15,6 +15,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK, BranchSimulator
 from raftviz.core.session.holds import Hold
+from raftviz.core.session.lesson_hooks import NO_LESSON, LessonHooks
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.narration import Narration
@@ -27,7 +28,6 @@ from raftviz.core.session.news import (
 )
 from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
-from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at
 from raftviz.core.sim.events import Acted
@@ -67,8 +67,6 @@ class HistoryCursor(BranchSimulator):
         self.replacement_branches: dict[int, Branch] = {}
         """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
         """
-        self.stop_context: Callable[[], StopContext] = StopContext
-        """A function that returns what the open lesson is about at the displayed position."""
         self.has_passed_events = False
         """Whether the last step could go past a disk write, so that the sentence tells its cause."""
         self._rests_at: Cursor | None = None
@@ -88,6 +86,11 @@ class HistoryCursor(BranchSimulator):
         second.narration = self.narration
         second.restore_cursor(self.cursor)
         return second
+
+    @property
+    def lesson(self) -> LessonHooks:
+        """The lesson that guides this cursor. A second cursor only shares the secrets of the lesson."""
+        return NO_LESSON
 
     # Read the current position
 
@@ -142,7 +145,7 @@ class HistoryCursor(BranchSimulator):
     def tells_news(self) -> bool:
         """Whether the user explores a run with a clock freely, so that a pause tells the newest news."""
         secrecy, staging = self.spoilers.secrecy, self.staging
-        has_author = staging.is_lesson or staging.is_slide or self.spoilers.of_lesson
+        has_author = staging.is_lesson or staging.is_slide or self.spoilers.has_author
         return not (has_author or secrecy.hides_explanations or self.is_on_whiteboard)
 
     @property

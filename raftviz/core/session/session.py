@@ -15,6 +15,7 @@ from raftviz.core.session.auto_speed import SpeedLimits, average_speed
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.holds import Hold
+from raftviz.core.session.lesson_hooks import LessonHooks
 from raftviz.core.session.moves import rests
 from raftviz.core.session.narration import Narration, caption_note
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
@@ -96,23 +97,17 @@ class Session(HistoryCursor):
         self.prepared_until: Cursor | None = None
         """If raftviz has played the first actions to set up the cluster, the position after them."""
         self.on_edit: Callable[[Edit], None] = lambda _: None
-        self.stops_at: Callable[[Violation], bool] = lambda _: True
-        """A function that returns whether playback must stop at a new violation of a property.
-
-        By default, playback stops at each violation. A lesson can change this.
-        """
         self.pauses_after: Callable[[Record], bool] | None = None
         """A function that returns whether playback must pause after an event. Used for one pause only."""
-        self.before_action: Callable[[], None] = lambda: None
-        """A function that is called before each action of the user. A lesson can move the cursor in it."""
-        self.plays_action: Callable[[], bool] = lambda: False
-        """Returns whether a lesson is playing its own action."""
-        self.passage_moments: Callable[[], list[Cursor]] = list
-        """Returns the positions that the texts of a lesson describe. The play bar snaps to them."""
         self.server_aliases: dict[str, int] = {}
         """The names that a lesson has given to servers."""
         self.named_positions: dict[str, Moment] = {}
         """The bookmarks that a lesson has set, by name."""
+
+    @property
+    def lesson(self) -> LessonHooks:
+        """The lesson that guides this session."""
+        return self.spoilers.lesson
 
     @classmethod
     def of_settings(cls, settings: Settings, title: str = "") -> "Session":
@@ -317,7 +312,7 @@ class Session(HistoryCursor):
 
     def _stop_at_violation(self, known: int) -> None:
         """If a property was violated again, after ``known`` earlier violations, stop playback there."""
-        violation = next(filter(self.stops_at, self.checker.violations[known:]), None)
+        violation = next(filter(self.lesson.stops_at, self.checker.violations[known:]), None)
         if violation is not None:
             self.playback.playing = False
             self.seek_event(violation.event)
@@ -345,7 +340,7 @@ class Session(HistoryCursor):
 
     @property
     def _lesson_chooses_picture(self) -> bool:
-        return self.spoilers.of_lesson is not None
+        return self.spoilers.has_author
 
     @property
     def can_extend_branch(self) -> bool:
@@ -375,7 +370,7 @@ class Session(HistoryCursor):
         act.check_names(len(self.moment.servers))
         from raftviz.core.scenario.action_grammar import act_to_text, shown_statement
 
-        self.before_action()
+        self.lesson.before_action()
         if isinstance(act, Crash):
             self._finish_hidden_writes(act)
         self._prepare_move(act)
@@ -404,7 +399,7 @@ class Session(HistoryCursor):
     def _finish_hidden_writes(self, crash: Crash) -> None:
         """If a lesson draws unsaved entries like saved ones, a crash waits for the end of a short write."""
         moment, secrecy = self.moment, self.spoilers.secrecy
-        if self.spoilers.of_lesson is None or self.is_on_whiteboard or crash.why_not(moment.state):
+        if not self.spoilers.has_author or self.is_on_whiteboard or crash.why_not(moment.state):
             return
         if secrecy.shows_saving or secrecy.hides_conclusions:
             return
@@ -413,7 +408,7 @@ class Session(HistoryCursor):
         ends_us = [write.done_us for write in host.disk.writes if write.done_us <= latest_us]
         if ends_us and host.can_write:
             self.advance_to(max(ends_us))
-            self.before_action()  # The action now has another position.
+            self.lesson.before_action()  # The action now has another position.
 
     def waits_for_move(self, act: Action) -> bool:
         """Return whether the running move ends first. In a paused move, a fault or a decision happens at once."""

@@ -4,21 +4,23 @@ from collections.abc import Callable
 
 import attrs
 
+from raftviz.core.session.lesson_hooks import NO_LESSON, LessonHooks
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
 from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
 from raftviz.core.sim.secrecy.sources import given_by_slide, of_slide
-from raftviz.core.sim.staging import UNSTAGED, Staging
+from raftviz.core.sim.staging import Staging
 
 
 @attrs.define(eq=False)
 class SpoilerGuard:
     """The owner of a session's ``Secrecy`` and ``Staging``. It stores no copy, so they are never outdated."""
 
-    of_lesson: Callable[[], Secrecy] | None = None
-    """A function that returns what the open lesson requires. It starts from ``details``."""
+    lesson: LessonHooks = NO_LESSON
+    of_story: Callable[[], Secrecy] | None = None
+    """A function that returns what a story or a detour hides. It takes precedence over the lesson."""
     staged: Callable[[], Staging] | None = None
-    """A function that returns the audience and the permissions of the open lesson or story."""
+    """A function that returns the audience and the permissions of a story or a detour."""
     add_diagram: Callable[[Staging], Staging] | None = None
     """A function that adds the diagram of the open slide."""
     is_slide: bool = False
@@ -34,6 +36,16 @@ class SpoilerGuard:
     """The number of events before the last decision for a server that the user has taken over, or 0."""
 
     @property
+    def has_author(self) -> bool:
+        """Whether a lesson or a story decides what is hidden."""
+        return self.lesson is not NO_LESSON or self.of_story is not None
+
+    @property
+    def of_author(self) -> Secrecy | None:
+        """What the lesson or the story hides, or None in a free run."""
+        return (self.of_story or self.lesson.secrecy)()
+
+    @property
     def details(self) -> Details:
         """The details that the user and the slide ask for."""
         return self.level if self.of_slide is NO_CHANGE else self.of_slide.applied_to(self.level)
@@ -46,7 +58,7 @@ class SpoilerGuard:
     @property
     def staging(self) -> Staging:
         """The current audience of the session, and its permissions."""
-        staging = self.staged() if self.staged else UNSTAGED
+        staging = (self.staged or self.lesson.staging)()
         if self.add_diagram:
             staging = self.add_diagram(staging)
         if self.decided_count:
@@ -56,8 +68,7 @@ class SpoilerGuard:
     @property
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
-        step = self.of_lesson() if self.of_lesson else None
-        secrecy = of_slide(self.level, self.of_slide, self.needs, step)
+        secrecy = of_slide(self.level, self.of_slide, self.needs, self.of_author)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)
         if self.is_slide and not secrecy.hides_later_events:

@@ -5,6 +5,7 @@ from functools import partial
 
 import attrs
 
+from raftviz.core.session.lesson_hooks import NO_LESSON
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.system.generators import result_of
@@ -153,7 +154,6 @@ def _task_run(task: Task, run: LessonRun, step: int, block: int) -> TaskRun:
     count = min(begun.count, end.count, begun.branch.shared_with(end.branch))
     time_us = begun.time_us if count == begun.count else end.branch.time_at(count)
     start = Cursor(end.branch, count, min(time_us, end.time_us))
-    run.session.spoilers.of_lesson = None  # A later question of the run can be open.
-    run.session.spoilers.staged = None
+    run.session.spoilers.lesson = NO_LESSON  # A later question of the run can be open.
     run.session.restore_cursor(start)
     return TaskRun(task.sentence, is_done=True, session=run.session, start=start, end=end)

@@ -1,50 +1,63 @@
 """Decides whether a search result or a verdict could answer something that the student works on."""
 
+from collections.abc import Iterator
+
 from raftviz.core.reference.catalogue import place_of
+from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.running.hidden_variants import explained_variants
 from raftviz.teaching.lessons.running.open_questions import open_questions
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.panels.rules.choice import changes_in
-from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-
-def _is_challenge_open(context: AppContext) -> bool:
-    """Return whether the student looks for moves that the story of a wrong rule would show."""
-    run = context.get(LessonController).run
-    if run is None or run.is_slide or context.get(HomeController).is_shown:
-        return False
-    return run.lesson.lists_moves and not run.is_finished
+_BUG = "Find the hidden bug first. A verdict could reveal it."
+_CHALLENGE = "Solve or close the challenge first. A verdict could reveal its solution."
+_QUESTION = "Answer the question first. A verdict could reveal the answer."
+_TEST = "Finish your test or homework first. A verdict could reveal its answers."
 
 
-def is_question_open(context: AppContext) -> bool:
-    """Return whether the student works on something that the text of a result could answer."""
+def _secrets(context: AppContext) -> Iterator[str]:
+    """Yield a sentence for each thing that the current activity hides, the most specific one first."""
+    activities = context.get(Activities)
+    if activities.current is Activity.PAGE:
+        if activities.keeps_secrets:
+            yield _TEST
+        return
     lessons, session = context.get(LessonController), context.controller.session
     run = lessons.run
-    if lessons.hides_solutions or _is_challenge_open(context):
-        return True
+    if session.moment.hides_bug or session.history.is_bug_hunt:
+        yield _BUG
+    # The story of a wrong rule would show the moves that the student looks for.
+    if run is not None and run.lesson.lists_moves and not (run.is_slide or run.is_finished):
+        yield _CHALLENGE
+    if lessons.hides_solutions or _is_asking(lessons, session):
+        yield _QUESTION
+
+
+def _is_asking(lessons: LessonController, session: Session) -> bool:
+    run = lessons.run
     if not session.spoilers.secrecy.hides_conclusions:
         return False
-    if run is not None and run.lesson.is_test:
-        return True
-    if context.get(HomeController).is_shown:
-        return False
-    if run is None or session.spoilers.viewpoint or session.moment.hides_bug:
+    if run is None or run.lesson.is_test or session.spoilers.viewpoint or session.moment.hides_bug:
         return True
     # A step can hide conclusions on the stage even after its last answer.
     return bool(open_questions(run.current))
 
 
+def is_question_open(context: AppContext) -> bool:
+    """Return whether the student works on something that the text of a result could answer."""
+    return any(secret is not _BUG for secret in _secrets(context))
+
+
 def why_verdict_waits(context: AppContext, changes: tuple[str, ...]) -> str:
     """Return why the page *Rules* must not show the verdict on these changes now, or an empty text."""
-    moment = context.controller.session.moment
-    if moment.hides_bug or moment.history.is_bug_hunt:
-        return "Find the hidden bug first. A verdict could reveal it."
-    if _is_challenge_open(context):
-        return "Solve or close the challenge first. A verdict could reveal its solution."
-    if is_question_open(context):
-        return "Answer the question first. A verdict could reveal the answer."
+    if secret := next(_secrets(context), ""):
+        return secret
     unsolved = context.get(HomeworkController).unsolved_lessons() if changes else []
     asked = {*explained_variants(unsolved), *(bug for one in unsolved for bug in one.candidates)}
     # Another change of the same clause, such as a written condition, can imitate a bug.

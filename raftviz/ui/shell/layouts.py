@@ -9,6 +9,10 @@ from PySide6.QtWidgets import QApplication
 from raftviz.compat.layouts import open_panels_of
 from raftviz.core.reference.panel_titles import PanelId, panel_for
 from raftviz.core.session.session import Session
+from raftviz.ui.base.activities import (
+    Activities,
+    Resume,
+)
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.session.arrangement import PAGES, Place, WindowFacts, WindowMode
 from raftviz.ui.base.session.modes import Mode
@@ -70,6 +74,7 @@ class Layouts(QObject):
             # The panel must first show the task, whose height limits the card below it.
             signal.connect(self.fit, Qt.ConnectionType.QueuedConnection)
         context.controller.session_changed.connect(self._uncover_run)
+        context.get(Activities).add_part(self._note_tools)
         self._lessons.active.closed.connect(self._leave_lesson)
         self._lessons.active.view.step_left.connect(self._leave_step)
         self._plans.slide_shown.connect(self._show_slide)
@@ -143,6 +148,10 @@ class Layouts(QObject):
     def _leave_step(self) -> None:
         self._arrangement.forget(WindowMode.LESSON)
         self._window.context.get(ClusterSettingsController).close()
+
+    def _note_tools(self) -> Resume | None:
+        """Let a suspended lesson return with all tools if it has them now."""
+        return self.toggle_tools if self._wants_tools else None
 
     def _leave_lesson(self) -> None:
         self._wants_tools = False

@@ -111,6 +111,7 @@ class MainWindow(WindowParts):
 
     def _create_controllers(self) -> None:
         """Create the controllers, and make them available to commands and panels."""
+        from raftviz.ui.base.activities import Activities
         from raftviz.ui.base.files.controller import DocumentController
         from raftviz.ui.base.files.recent_menu import RecentMenu
         from raftviz.ui.base.files.session_opener import SessionOpener
@@ -131,6 +132,8 @@ class MainWindow(WindowParts):
         context, register = self.context, self.context.register
         preferred = context.preferences
         self.filing = register(DocumentController(context))
+        self.activities = register(Activities(context, self.filing))
+        self.activities.add_part(self.canvas.planner.stop)
         self.opener = register(SessionOpener(context, self.filing))
         self.live = register(LiveController(context, self.filing))
         for create in extras_table.parts("controller"):
@@ -208,7 +211,7 @@ class MainWindow(WindowParts):
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""
-        self.context.show_panel(PanelId.WRITE_RAFT)
+        self.lab.show()
         self.lab.open_file(Path(file))
 
     def _show_for_lesson(self, panels: tuple[str, ...], marked: "list[Picked]") -> None:
@@ -316,7 +319,7 @@ class MainWindow(WindowParts):
             part.picked.connect(self._selection_opener.show)
         canvas.buttons_wanted.connect(self._selection_opener.focus_actions)
         logs.offers_moves = logs.adds_servers = True
-        logs.offers_skip = lambda: controller.session.plays_action()  # noqa: PLW0108
+        logs.offers_skip = lambda: controller.session.lesson.plays_action()  # noqa: PLW0108
         logs.moves.command_wanted.connect(self._commands.run)
         logs.moves.move_wanted.connect(controller.dispatch)
         logs.moves.offer_taken.connect(controller.take)

@@ -46,7 +46,7 @@ class SelectionOpener:
     def _uncover_lesson(self) -> None:
         """After an action, the text of a lesson or a slide matters again."""
         spoilers = self._controller.own_session.spoilers
-        if spoilers.of_lesson is not None or spoilers.is_slide:
+        if spoilers.has_author or spoilers.is_slide:
             self._put_back()
 
     def _put_back(self) -> None:

@@ -75,7 +75,7 @@ class ContinuationSession(Session):
         """The properties whose violations the stage shows. Lesser ones on the way would cover the story."""
         self.turning_stop = 0
         """The number of a stop at which playback waits for the user, or 0."""
-        self.spoilers.of_lesson = lambda: secrecy
+        self.spoilers.of_story = lambda: secrecy
         self.spoilers.staged = lambda: WATCHED_STORY
         self._frames = [_Frame(at_s, start.count, start.time_us) for at_s in (0, _LEAD_S)]
         self._begins_s = [_LEAD_S]

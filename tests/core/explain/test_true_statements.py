@@ -67,7 +67,7 @@ def test_a_side_counts_only_its_running_servers():
 
 def test_a_side_omits_crashed_servers_while_conclusions_are_hidden():
     session = played(LED + "crash S3\ncrash S4\npartition S5")
-    session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    session.spoilers.of_story = lambda: OPEN_QUESTION
     assert "2 running" in {side.size_words for side in stage_state(session.moment).sides}
 
 
@@ -89,7 +89,7 @@ def test_why_gives_the_reason_for_which_an_entry_is_not_committed(moves, reason)
 
 def test_why_keeps_this_reason_secret_during_a_question():
     session = board(FIGURE_8_C)
-    session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    session.spoilers.of_story = lambda: OPEN_QUESTION
     assert "majority" not in str(why_uncommitted(session.moment, 1, 1))
 
 

@@ -178,7 +178,7 @@ def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
 def test_the_sentence_changes_when_a_question_begins_to_hide_conclusions():
     session, held = shipped("split-vote"), HeldEvent(is_outdated)
     held.follow(session, 0.0)
-    session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    session.spoilers.of_story = lambda: OPEN_QUESTION
     assert held.follow(session, 0.0)
 
 

@@ -78,7 +78,7 @@ def test_a_command_can_end_with_the_word():
 def test_the_users_client_waits_except_in_a_lesson(act):
     session = after()
     assert session.as_meant(act).waits
-    session.spoilers.of_lesson = lambda: NO_SECRETS
+    session.spoilers.of_story = lambda: NO_SECRETS
     assert not session.as_meant(act).waits
     assert Detour(session).as_meant(act).waits
 

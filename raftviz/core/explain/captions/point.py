@@ -183,7 +183,7 @@ def shown_point(
 def resting_point(cursor: HistoryCursor, caption: Text = "") -> StagePoint:
     """Return the point of the displayed position. A ``caption`` replaces the sentence about an event."""
     return point_at(
-        cursor.moment, cursor.milestones, cursor.stop_context(), caption, cursor.violations
+        cursor.moment, cursor.milestones, cursor.lesson.stop_context(), caption, cursor.violations
     )
 
 

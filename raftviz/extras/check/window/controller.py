@@ -18,11 +18,17 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.atomic_write import write_atomically
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import story_beside_raft
+from raftviz.ui.base.activities import (
+    WRITE_RAFT,
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.files.trust import ask_to_run
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.write_raft.controller import LabController
 
 
 class CheckController(QObject):
@@ -70,7 +76,7 @@ class CheckController(QObject):
     def _begin(self, target: CheckTarget) -> None:
         self._context.preferences.add_own_program(target.text)
         self.runs.begin(target)
-        self._context.show_panel(PanelId.WRITE_RAFT)
+        self._context.get(LabController).show()
 
     def check_again(self) -> None:
         """Check the same program again."""
@@ -128,11 +134,18 @@ class CheckController(QObject):
 
         def show() -> None:
             opening.session.seek(0)
-            self._filing.take(SessionFile(opening.session))
+            with self._context.get(Activities).within(WRITE_RAFT):
+                self._filing.take(SessionFile(opening.session))
             self._context.show_panel(PanelId.WRITE_RAFT)
             self._context.controller.play()
 
         self._filing.keep_before(lambda: self._opener.read(opening, "the recording", show))
+
+    def _play_story(self) -> None:
+        """Play the story that has opened. When its comparison closes, the findings return."""
+        controller, activities = self._context.controller, self._context.get(Activities)
+        controller.comparing.way_back = lambda: activities.resume(Activity.EXERCISE)
+        controller.play()
 
     def show_effect(self, name: str) -> None:
         """Say what a variant can cause, and play the story of its verdict."""
@@ -142,6 +155,6 @@ class CheckController(QObject):
         else:
             remark = "The run shows raftviz's own servers, not your program."
             text = story_beside_raft(verdict.story)
-            self._opener.open_text(text, "the story", self._context.controller.play)
+            self._opener.open_text(text, "the story", self._play_story)
         self.effects[name] = f"{effect} {remark}"
         self.changed.emit()

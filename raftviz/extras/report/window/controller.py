@@ -12,6 +12,12 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_copy import InputName
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+    Occupation,
+    Resume,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -37,6 +43,7 @@ class LogController(QObject):
         self._context, self._controller = context, context.controller
         self._filing, self._opener = context.get(DocumentController), context.get(SessionOpener)
         self._opener.logs_wanted.connect(self.open)
+        context.get(Activities).add_part(self._suspend)
         self._opened: LogOpening | None = None
         self._pattern: LogPattern | None = None
         self._sizes: list[int] = []
@@ -63,9 +70,10 @@ class LogController(QObject):
         sizes = _sizes(names)
 
         def done() -> None:
-            self.follow(follows=False)
-            self._opened, self._pattern, self._sizes = opening, pattern, sizes
-            self._controller.open(opening.session)
+            with self._context.get(Activities).within(Occupation(Activity.LOGS, opening.title)):
+                self.follow(follows=False)
+                self._opened, self._pattern, self._sizes = opening, pattern, sizes
+                self._controller.open(opening.session)
             self._context.show_panel(PanelId.WHAT_HAPPENED)
             self._controller.show_status("")
 
@@ -78,6 +86,15 @@ class LogController(QObject):
                 self.ask_for_pattern(names)
 
         self._opener.read(opening, opening.title, done, otherwise, needs_pattern)
+
+    def _suspend(self) -> Resume:
+        shown = self._opened, self._pattern, self._sizes
+
+        def resume() -> None:
+            self._opened, self._pattern, self._sizes = shown
+
+        self.follow(follows=False)
+        return resume
 
     def ask_for_pattern(self, names: Sequence[InputName] = ()) -> None:
         """Open the dialog in which the user describes the lines of a log."""
@@ -131,7 +148,8 @@ class LogController(QObject):
         session, selected = self._controller.session, self._controller.selected
         is_at_end, time_us = session.at_end, session.time_us
         self._opened = self._next
-        self._controller.open(self._next.session)
+        with self._context.get(Activities).within():
+            self._controller.open(self._next.session)
         if is_at_end:
             self._controller.end()
         else:

@@ -67,7 +67,7 @@ class RaftAttempt(Detour):
             attrs.evolve(run.staging, permissions=permissions, diagram=None),
             run.secrecy,
         )
-        self.spoilers.staged, self.spoilers.of_lesson = lambda: staging, lambda: secrecy
+        self.spoilers.staged, self.spoilers.of_story = lambda: staging, lambda: secrecy
         prepared = len(_repeated_actions(run.current.student_start))
         own = sorted(self.branch.act_numbers(0, self.count))[prepared:]
         self._student_start = self._before(own[0]) if own else self.cursor

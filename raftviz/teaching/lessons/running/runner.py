@@ -14,6 +14,7 @@ from itertools import chain
 
 import attrs
 
+from raftviz.core.session.lesson_hooks import LessonHooks
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import DiagramStop, StagedDiagram
 from raftviz.core.session.undo import Cursor
@@ -95,9 +96,21 @@ class LessonRun:
         self.start_failures = session.run_statements(lesson.start)
         session.prepared_until = session.cursor
         self.begin(0)
-        session.spoilers.of_lesson = lambda: self.secrecy
-        session.spoilers.staged = lambda: self.staging
-        session.stop_context = lambda: stop_context_of(self.current, session.moment)
+        session.spoilers.lesson = self._hooks = LessonHooks(
+            lambda: self.secrecy,
+            lambda: self.staging,
+            lambda: stop_context_of(self.current, session.moment),
+        )
+
+    def guide_user(self) -> None:
+        """Let the lesson also guide the playback and the actions, because a person now uses the session."""
+        self.session.spoilers.lesson = attrs.evolve(
+            self._hooks,
+            stops_at=self.questions.stops_at,
+            before_action=self.prepare_action,
+            plays_action=lambda: self.reveals.plays_action,
+            passage_moments=lambda: [text.moment for text in self.folding.texts],
+        )
 
     @property
     def number(self) -> int:

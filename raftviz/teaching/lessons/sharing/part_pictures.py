@@ -28,7 +28,7 @@ _MOST_MILESTONES = 8
 
 def resting_picture(session: Session, caption: Text = "") -> PictureSide:
     """Return what the window would show of a session."""
-    return _picture(session, session.moment, session.stop_context(), caption)
+    return _picture(session, session.moment, session.lesson.stop_context(), caption)
 
 
 def pictures_before(

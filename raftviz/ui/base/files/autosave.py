@@ -6,9 +6,11 @@ from collections.abc import Callable, Iterator
 from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
+from weakref import WeakKeyDictionary
 
 from PySide6.QtCore import QObject, QTimer
 
+from raftviz.core.session.session import Session
 from raftviz.files.backups import SessionBackup, UnsavedSession, unsaved_sessions
 from raftviz.files.scenario_files import UnreadableError, read_text
 from raftviz.ui.base.files.controller import DocumentController, SessionCopies
@@ -62,6 +64,7 @@ class AutosaveController(QObject, SessionCopies):
         self._opener = opener
         self._folder = folder
         self._copy = SessionBackup(folder)
+        self._closed: WeakKeyDictionary[Session, UnsavedSession | None] = WeakKeyDictionary()
         self._on_its_way: Future[None] | None = None
         self._writing: Iterator[None] | None = None
         self._run_text = ""
@@ -207,13 +210,20 @@ class AutosaveController(QObject, SessionCopies):
         """
         if self._filing.is_modified:
             self.save_now()
-            self._copy.close()
+            self._closed[self._filing.session] = self._copy.close()
             self._preferences.last_opened = ""
         else:
             self._stop_writing()
             self._wait_for_disk()
             self._copy.drop()
         self._tried = self._copied = None
+
+    def reopen_copy(self) -> None:
+        """If the session was open before, continue its copy, unless the user has changed this copy."""
+        closed = self._closed.pop(self._filing.session, None)
+        if closed is not None and closed in self.unsaved_sessions():
+            with contextlib.suppress(OSError):  # Another window has just restored it.
+                self._copy = closed.take()
 
     def finish(self) -> None:
         """Stop the automatic copies, because the window closes."""

@@ -60,6 +60,9 @@ class SessionCopies:
     def close_copy(self) -> None:
         """Stop updating the copy. If the session has no unsaved changes, delete the copy."""
 
+    def reopen_copy(self) -> None:
+        """If the session was open before, continue its copy instead of making a second one."""
+
     def unsaved_sessions(self) -> "list[UnsavedSession]":
         """Return the copies of sessions that are not open in any window, newest first."""
         return []
@@ -120,6 +123,19 @@ class DocumentController(QObject):
         return self._known
 
     @property
+    def has_file(self) -> bool:
+        """Whether the session belongs to a file."""
+        return self._known is not None and self._known.path is not None
+
+    @property
+    def own_run(self) -> "SessionFile | None":
+        """The open session, unless it belongs to a lesson or a slide, or cannot be opened again."""
+        session = self.session
+        is_slide = session.spoilers.is_slide and not self.is_modified
+        is_gone = session.is_real_cluster or self._is_discarded
+        return None if is_slide or is_gone or session is self.lesson_session else self.filed
+
+    @property
     def title(self) -> str:
         """The title of the session and the name of its file."""
         title, path = self.session.title, self._known.path if self._known else None
@@ -154,6 +170,7 @@ class DocumentController(QObject):
 
                 known = SessionFile(session)
         self._known = known
+        self.autosave.reopen_copy()
         self._update_modified()
 
     def _update_modified(self) -> None:
@@ -176,13 +193,17 @@ class DocumentController(QObject):
         self._controller.pause()
         if self._has_unsaved_cluster:
             self._ask_to_close_cluster(then)
-        elif self.is_modified and not self.autosave.save_now():
+        elif not self.keep_silently():
             self._ask_to_save(then)
         else:
             is_kept = self.is_modified
             then()
             if is_kept and tells:
                 self._controller.show_status(KEPT)
+
+    def keep_silently(self) -> bool:
+        """Save the unsaved changes to the automatic copy. Return False if only a question can keep the run."""
+        return not self._has_unsaved_cluster and (not self.is_modified or self.autosave.save_now())
 
     def _ask_to_save(self, then: Then) -> None:
         self.ask(

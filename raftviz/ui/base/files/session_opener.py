@@ -1,6 +1,7 @@
 """Opens sessions from files, from the clipboard and from other features, and starts new clusters."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -10,6 +11,7 @@ from PySide6.QtWidgets import QFileDialog
 from shiboken6 import isValid
 
 from raftviz.core.analysis.position_text import begins_like_position
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.files import scenario_files as files
@@ -94,12 +96,12 @@ class SessionOpener(QObject):
         self._failure: ConfirmDialog | None = None
         self._controller.open_failed.connect(self._show_failure)
 
-    def new_cluster(self, *, on_whiteboard: bool = False) -> None:
-        """Ask for the settings of a new cluster, and start the cluster."""
+    def new_cluster(self, *, on_whiteboard: bool = False, then: Then = nothing) -> None:
+        """Ask for the settings of a new cluster, and start it. With the clock, then call ``then``."""
         self._controller.pause()
         # The open session can be a lesson, whose settings would surprise the user.
         settings = self._settings or FIRST_CLUSTER
-        create = self.new_whiteboard if on_whiteboard else self._create_cluster
+        create = self.new_whiteboard if on_whiteboard else partial(self._create_cluster, then)
         self.settings_wanted.emit(settings, create)
 
     def new_whiteboard(self, settings: "Settings" = FIRST_CLUSTER) -> None:
@@ -111,15 +113,16 @@ class SessionOpener(QObject):
             return
         self._filing.keep_before(lambda: self._controller.open(session))
 
-    def _create_cluster(self, settings: "Settings") -> None:
+    def _create_cluster(self, then: Then, settings: "Settings") -> None:
         self._settings = settings
-        self.play(Session.of_settings(settings))
+        self.play(Session.of_settings(settings), then=then)
 
-    def play(self, session: Session, status: str = "") -> None:
+    def play(self, session: Session, status: str = "", then: Then = nothing) -> None:
         """Open a session, and play it from its displayed time. ``status`` is for the status bar."""
 
         def start() -> None:
             self._controller.open(session)
+            then()
             self._controller.play()
             if status:
                 self._controller.show_status(status)
@@ -239,10 +242,11 @@ class SessionOpener(QObject):
         """
         from raftviz.tools.experiments.failover_trial import session_text
 
+        show_plot = partial(self._context.show_panel, PanelId.ELECTION_TIMEOUTS)
         self.leave_lesson_to(
             "watch the selected election",
             "Watch election",
-            lambda: self.open_text(session_text(trial), "the election"),
+            lambda: self.open_text(session_text(trial), "the election", show_plot),
         )
 
     def leave_lesson_to(self, purpose: str, button: str, go_on: Then) -> None:

@@ -51,8 +51,8 @@ class AppContext:
     """The panels that are created when they are first shown, by panel id."""
     modes: Modes = attrs.field(factory=Modes, init=False)
     """The modes that the user can leave with the Esc key, such as a comparison of two branches."""
-    before_showing_panel: list[Callable[[], None]] = attrs.field(factory=list, init=False)
-    """Functions that remove what covers the panels, such as the home page."""
+    before_showing_panel: list[Callable[[str], None]] = attrs.field(factory=list, init=False)
+    """Functions that remove what covers the panels, such as the home page. They get the panel's id."""
     _saved: list[Path] = attrs.field(factory=list, init=False)
     _registered: dict[type, object] = attrs.field(factory=dict, init=False)
 
@@ -109,9 +109,9 @@ class AppContext:
 
     def show_panel(self, panel: str) -> None:
         """Show the panel with this id, and give it the keyboard focus."""
-        for uncover in self.before_showing_panel:
-            uncover()
         panel = panel_for(panel)
+        for uncover in self.before_showing_panel.copy():  # A function can remove another one.
+            uncover(panel)
         if panel in self.stage_parts:
             self.arrangement.uncover_stage()
             self.stage_parts[panel].setFocus()

@@ -5,7 +5,7 @@ requested. Each mode has its own requests, so nothing must be restored after a l
 """
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from enum import Enum, auto
 
 import attrs
@@ -115,6 +115,15 @@ class Arrangement(QObject):
         return next((panel for panel in reversed(self._wanted()) if self._is_wide(panel)), None)
 
     @property
+    def page(self) -> str | None:
+        """The id of the open page if it needs no run, or None."""
+        return self.wide if self.wide and self.needs_no_run(self.wide) else None
+
+    def needs_no_run(self, panel: str) -> bool:
+        """Return whether a panel is a page that makes sense without the open run."""
+        return self.places.get(panel) in PAGES and panel != PanelId.FUTURES
+
+    @property
     def shown(self) -> list[str]:
         """The ids of all visible panels."""
         return [*self.column, *filter(None, [self.wide])]
@@ -209,6 +218,22 @@ class Arrangement(QObject):
             self._opened[mode].clear()
         self._dismissed.clear()
         self.changed.emit()
+
+    def suspend(self) -> Callable[[], None]:
+        """Close what the user has opened, and return a function that opens it again.
+
+        The drawer stays, because it is a setting of the user.
+        """
+        opened, drawer = self._opened, self.drawer_panel
+
+        def resume() -> None:
+            self._opened = opened
+            self.changed.emit()
+
+        self._opened = defaultdict(list, {WindowMode.EXPLORE: [drawer] if drawer else []})
+        if self._requests != opened[self.situation.mode]:
+            self.changed.emit()
+        return resume
 
     def set_situation(self, situation: WindowFacts) -> None:
         """Adapt the panels to another mode, step or slide."""

@@ -53,6 +53,8 @@ class SessionController(SessionSelector):
     ``clock`` is a function that returns the real time in seconds.
     """
 
+    session_closing = Signal()
+    """Emitted before another session is opened."""
     session_changed = Signal()
     """Emitted when another session was opened."""
     state_changed = Signal()
@@ -228,6 +230,7 @@ class SessionController(SessionSelector):
 
     def open(self, session: Session) -> None:
         """Replace the open session by another session."""
+        self.session_closing.emit()
         self.leave_aside()
         self.pause()
         self.comparing.stop()
@@ -246,6 +249,29 @@ class SessionController(SessionSelector):
         self.selection_changed.emit()
         self.refresh()
         self.comparing.show_saved()
+
+    def suspend(self) -> Callable[[], None]:
+        """End a story and a comparison. Return a function for the time when this session is open again.
+
+        The function restores the comparison, the selection and what can be undone.
+        """
+        self.leave_aside()
+        self.pause()
+        resume_comparison = self.comparing.suspend()
+        session, selected, stack = self.session, self.selected, self._undo_stack
+        done = map(stack.command, range(stack.index()))
+        edits = [command.edit for command in done if isinstance(command, Undoable)]
+
+        def resume() -> None:
+            if self.session is session:
+                with QSignalBlocker(stack):
+                    stack.clear()
+                    for edit in edits:
+                        stack.push(Undoable(edit))
+                self.select(selected)
+                resume_comparison()
+
+        return resume
 
     @property
     def own_session(self) -> Session:
@@ -607,7 +633,7 @@ class SessionController(SessionSelector):
     def _say_violation(self, since: int = 0) -> None:
         """Tell the latest harm from the event ``since`` on, unless the caption, an author or a comparison tells it."""
         session, violations = self.session, harmful(self.session.violations)
-        has_author = self.caption or (session.spoilers.of_lesson and session.is_at_rest)
+        has_author = self.caption or (session.spoilers.has_author and session.is_at_rest)
         if not violations or violations[-1].event < since or has_author or self.comparing.beside:
             return
         moment = session.moment

@@ -76,8 +76,8 @@ class SecondBranch(QObject):
         self._home: Session | None = None
         self._guest_stack: QUndoStack | None = None
         self.beside: LinkedCursors | None = None
-        self.opened_from = ""
-        """The id of the page to which the user returns by closing the comparison, if any."""
+        self.way_back: Callable[[], object] | None = None
+        """The function that shows what the user returns to by closing the comparison, if any."""
 
     # Start and end the comparison
 
@@ -98,7 +98,7 @@ class SecondBranch(QObject):
             guest = looked_at
         controller.pause()
         controller.show_status("")
-        self._home, self.opened_from = controller.session, ""
+        self._home, self.way_back = controller.session, None
         self.beside = LinkedCursors(controller.session, branch, guest)
         if guest is not None:
             self._guest_stack = QUndoStack(self)
@@ -136,6 +136,19 @@ class SecondBranch(QObject):
             self._leave_messages()
         self.changed.emit()
         self._refresh()
+
+    def suspend(self) -> Callable[[], None]:
+        """End the comparison. Return a function that starts it again while its session is open."""
+        home = self._home or self._controller.session
+        other, is_right, way_back = home.compared, home.is_right, self.way_back
+
+        def resume() -> None:
+            home.compared, home.is_right = other, is_right
+            self.show_saved()
+            self.way_back = way_back
+
+        self.stop()
+        return resume
 
     # Undo
 

@@ -302,7 +302,7 @@ class ClientsView(IndexedPage[Operations]):
     def _current_moment(self, session: Session) -> Moment:
         """A lesson simulates ahead of its picture. Where it rests, omit the responses that are still to come."""
         moment = super()._current_moment(session)
-        if not (session.spoilers.of_lesson and session.is_at_rest):
+        if not (session.spoilers.has_author and session.is_at_rest):
             return moment
         return attrs.evolve(moment, secrecy=moment.secrecy.known_until())
 

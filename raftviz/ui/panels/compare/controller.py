@@ -72,8 +72,8 @@ class CompareController(QObject):
         """
         if self.showing:
             self._comparing.stop()
-            if self._comparing.opened_from:
-                self._context.show_panel(self._comparing.opened_from)
+            if self._comparing.way_back:
+                self._comparing.way_back()
             return
         session = self._controller.session
         others = nearest_branches(session.history, session.branch)

@@ -5,6 +5,7 @@ from functools import partial
 
 from PySide6.QtCore import QObject
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.tools.search.verdict.level import Level
 from raftviz.tools.search.verdict.model import Safety, VerdictAnswer
 from raftviz.tools.search.verdict.story import story_beside_raft
@@ -54,9 +55,13 @@ class RuleGame(QObject):
     def beside_raft(self, answer: VerdictAnswer) -> None:
         """Open the story of an answer beside the same actions with Raft's rules."""
         assert answer.story is not None
-        back = partial(setattr, self._context.controller.comparing, "opened_from", "rules")
-        self._context.get(SessionOpener).open_text(
-            story_beside_raft(answer.story), "the story", back
+        context = self._context
+
+        def lead_back() -> None:
+            context.controller.comparing.way_back = partial(context.show_panel, PanelId.RULES)
+
+        context.get(SessionOpener).open_text(
+            story_beside_raft(answer.story), "the story", lead_back
         )
 
 

@@ -19,6 +19,7 @@ from raftviz.raft.variants import known_variant
 from raftviz.tools.search.verdict.judge import judge
 from raftviz.tools.search.verdict.model import Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.base.activities import Activities, Resume
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import action_button, link_button
@@ -85,6 +86,7 @@ class RulesView(View):
         self._create_card()
         row_layout(self, (self.sheet, 5), (self.card, 8), margins=0, spacing=GAP)
         self.setFocusProxy(self.sheet)
+        context.get(Activities).add_part(self._note_choice)
 
     def _create_card(self) -> None:
         self.code_link = link_button("Code", self.toggle_code)
@@ -133,6 +135,10 @@ class RulesView(View):
         if (secrets := (moment.secrecy, moment.hides_bug)) != self._secrets:
             self._secrets = secrets
             self.check_secrecy()
+
+    def _note_choice(self) -> Resume | None:
+        """Let the page return with the user's choice, which another run replaces."""
+        return partial(self._replace, self.changes) if self.changes else None
 
     def show_seen(self, *, seen: bool) -> None:
         """Search only while the page is visible. The user's choice stays when the page closes."""

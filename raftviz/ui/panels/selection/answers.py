@@ -124,7 +124,7 @@ class Answers(QWidget):
                     self.marking.setChecked(False)
             self._was_on_whiteboard = session.is_on_whiteboard
         # In a lesson, the answers could solve a task, so they wait until the student asks.
-        is_welcome = session.spoilers.of_lesson is None or self.marking.isChecked()
+        is_welcome = not session.spoilers.has_author or self.marking.isChecked()
         may_tell = not is_example and is_welcome and moment.secrecy.shows_analysis
         is_asked = may_tell and (session.is_on_whiteboard or self.marking.isChecked())
         has_fate = may_tell and not (moment.history.is_bug_hunt or session.is_recording)

@@ -6,6 +6,9 @@ from raftviz.core.analysis.position import Position
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedMachine
 from raftviz.core.sim.actions.types import Deliver, Whiteboard
+from raftviz.ui.base.activities import (
+    Activities,
+)
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
 from raftviz.ui.panels.selection.panel import SelectionView
@@ -50,6 +53,7 @@ def _ask(context: AppContext) -> "Answers":
 
 def _analyze(context: AppContext) -> None:
     """Show the answers about the whiteboard. Without a whiteboard, begin with an example."""
+    context.get(Activities).begin_page()
     editor = _ask(context).editor
     if not _is_on(context):
         editor.open(_EXAMPLE)
@@ -60,6 +64,7 @@ def _analyze(context: AppContext) -> None:
 
 def open_position(context: AppContext, text: str) -> None:
     """Show the logs in a text with their answers, or what is wrong with the text."""
+    context.get(Activities).begin_page()
     editor = _ask(context).editor
     editor.text.setPlainText(text)
     editor.read()

@@ -1,6 +1,6 @@
 """The field with the position as text. Each edit, here or on the whiteboard, opens a new whiteboard."""
 
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from functools import partial
 from weakref import WeakKeyDictionary
 
@@ -15,6 +15,9 @@ from raftviz.core.session.positions import position_session
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Edit
 from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.activities import (
+    Activities,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -139,7 +142,7 @@ class PositionEditor(QWidget):
         *Undo* leads back to the previous whiteboard, with its moves.
         """
         before = self._controller.own_session
-        is_own = before.spoilers.of_lesson is None and not before.history.is_bug_hunt
+        is_own = not before.spoilers.has_author and not before.history.is_bug_hunt
         keeps_rules = is_own and before.is_on_whiteboard and before.moment.named_variants
         session = position_session(position, before.moment.network.variants if keeps_rules else ())
         earlier = self._series
@@ -150,8 +153,9 @@ class PositionEditor(QWidget):
         self._context.get(DocumentController).keep_before(show, tells=not earlier)
 
     def _show(self, series: tuple[Session, ...]) -> None:
-        self._series = series
-        self._controller.open(series[-1])
+        is_edit, self._series = self._controller.own_session in self._series, series
+        with self._context.get(Activities).within() if is_edit else nullcontext():
+            self._controller.open(series[-1])
         if series[:-1]:
             # Opening a session clears the undo stack, which must not happen while the stack runs an undo.
             back = partial(QTimer.singleShot, 0, self, partial(self._show, series[:-1]))

@@ -20,6 +20,10 @@ from raftviz.tools.experiments.studies import Positions, typical_study
 from raftviz.tools.experiments.sweep import StudyResult, run_study
 from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.shell.hidden_answers import why_verdict_waits
@@ -41,7 +45,8 @@ _LEAD_US = 40_000
 def slide_detours(context: AppContext) -> Detours | None:
     """Return the detours of the live slide that a class watches, or None."""
     show = context.get(ClassPlans).show
-    return show.detours if show and has_stage(show) else None
+    is_class = context.get(Activities).current is Activity.CLASS
+    return show.detours if is_class and show and has_stage(show) else None
 
 
 def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[], object]) -> None:
@@ -52,7 +57,9 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
     changes = (link.place,) if file.suffix == ".md" else ()
     if not detours and (obstacle := why_verdict_waits(context, changes)):
         context.controller.show_status(obstacle)
-    elif not detours and context.arrangement.situation.is_slide:
+        return
+    context.get(Activities).begin_page()
+    if not detours and context.arrangement.situation.is_slide:
         context.controller.show_status(NO_CLUSTER)
     elif file.suffix == ".story":
         name = file.stem.partition("-")[2]

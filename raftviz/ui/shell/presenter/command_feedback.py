@@ -11,6 +11,10 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.reference.panel_titles import panel_title
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -52,8 +56,9 @@ class CommandFeedback(QObject):
 
     def run(self, command: WindowCommand) -> None:
         """Run a command, or say why it cannot run now."""
+        is_class = self._context.get(Activities).current is Activity.CLASS
         is_watched = self._presenter.showing and command.id not in _TALK_COMMANDS
-        show = self._plans.show if is_watched else None
+        show = self._plans.show if is_watched and is_class else None
         self._is_listening = is_watched
         if is_watched:
             self._presenter.prompt.hide()

@@ -1,12 +1,18 @@
 """Starts and ends the presenter mode, on one or two screens."""
 
 from collections.abc import Callable
+from functools import partial
 from math import inf
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
 
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+    Resume,
+)
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.screens import distinct_screens, fill, restore
 from raftviz.ui.base.session.modes import Mode
@@ -54,7 +60,8 @@ class PresenterMode(QObject):
             window.context.get(ClassPlans),
             window.context.get(LessonController),
         )
-        self._wear = wear
+        self._wear, self._activities = wear, window.context.get(Activities)
+        self._activities.add_part(self._suspend_talk)
         self.showing = False
         self._reasons = 1.0
         self._before: tuple[Qt.WindowState, QRect] | None = None
@@ -185,6 +192,24 @@ class PresenterMode(QObject):
         plans.slide_shown.emit()
         mode = Mode("Leave the presenter mode", lambda: self.showing, self._end_if_confirmed)
         window.context.modes.enter(mode, has_hint=True)
+
+    def _suspend_talk(self) -> Resume | None:
+        """End a talk that was left for the home page. Otherwise, the class sees what opens, until Esc."""
+        activities = self._activities
+        if not self.showing or self._plans.show is None:
+            return None
+        if activities.is_at_home:
+            self._end()
+        else:
+            mode = Mode(
+                "Back to the class",
+                lambda: (
+                    self.showing and not self._plans.show and activities.can_resume(Activity.CLASS)
+                ),
+                partial(activities.resume, Activity.CLASS),
+            )
+            self._window.context.modes.enter(mode, has_hint=True)
+        return lambda: self.showing or self._begin()
 
     def _end_if_confirmed(self) -> None:
         """End only at the second Esc in a row, because many remotes send Esc and F5 in turns."""

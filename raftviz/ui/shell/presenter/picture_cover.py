@@ -47,7 +47,7 @@ class PictureCover(Overlay):
         self._is_wanted = True
         self._follow()
 
-    def _uncover(self) -> None:
+    def _uncover(self, _cause: object = None) -> None:
         self._is_wanted = False
         self.hide()
 

@@ -385,7 +385,7 @@ class TimeSlider(QWidget):
         branch, ends = self._moment.branch, self._move_ends
         distances = {
             at: abs(x - (self._x_after(at.count) if ends else self.x_of(int(at.time_us))))
-            for at in reversed(self._controller.session.passage_moments())
+            for at in reversed(self._controller.session.lesson.passage_moments())
             if (ends[0] if ends else 0) <= at.count <= branch.shared_with(at.branch)
         }
         near = min(distances, key=distances.__getitem__, default=None)

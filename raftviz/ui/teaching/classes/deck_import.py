@@ -1,6 +1,6 @@
 """Adds a slide for each page of a teacher's PDF files, and for each picture."""
 
-from collections.abc import Generator, Sequence
+from collections.abc import Callable, Generator, Sequence
 from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
@@ -10,30 +10,46 @@ from raftviz.teaching.classes.class_plan import MAX_SLIDES, Slide
 from raftviz.teaching.classes.needed_files import place_in
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.slide_pictures import page_titles, picture_link
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+    Occupation,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.plans import ClassPlans
 
 
-def ask_for_decks(context: AppContext, *, begins_plan: bool = False) -> None:
+def ask_for_decks(context: AppContext) -> None:
     """Ask for PDF files or pictures, and add them to the open class plan, or to a new one."""
     kinds = f"PDF files and pictures ({' '.join(f'*{ending}' for ending in SLIDE_ENDINGS)})"
     folder = context.get(DocumentController).folder
     dialog = QFileDialog(context.window, "Add a PDF file or pictures", folder, kinds)
     dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)
-    if begins_plan:
-        dialog.filesSelected.connect(context.get(ClassPlans).close)
     dialog.filesSelected.connect(lambda names: add_decks(context, names))
     context.open_dialog(dialog)
+
+
+def _copy_beside_plan(path: Path, folder: Callable[[], Path]) -> str:
+    try:
+        return place_in(folder(), path)
+    except OSError as error:
+        raise SlideError(
+            f"“{path.name}” cannot be copied into the folder of the plan "
+            f"({error.strerror or error}); save the plan in another folder"
+        ) from error
 
 
 def add_decks(context: AppContext, names: Sequence[str]) -> None:
     """Add the pages of these files after the selected slide, or begin a plan. After an error, add nothing."""
     plans, slides = context.get(ClassPlans), list[Slide]()
     titles: dict[Path, list[str]] = {Path(name).absolute(): [] for name in names}
+    activities = context.get(Activities)
+    extended = plans.plan if activities.current is Activity.CLASS else None
+    folder = plans.own_folder if extended else context.preferences.folder_for_own_files
 
     def reading() -> Generator[None, None, None]:
-        count = len(plans.plan.slides) if plans.plan else 0
+        count = len(extended.slides) if extended else 0
         for path, found in titles.items():
             for title in page_titles(path):
                 found.append(title)
@@ -41,17 +57,13 @@ def add_decks(context: AppContext, names: Sequence[str]) -> None:
         if (count := count + sum(map(len, titles.values()))) > MAX_SLIDES:
             raise SlideError(f"the plan would have {count} slides, but at most {MAX_SLIDES} fit")
         for path, found in titles.items():
-            try:
-                name = place_in(plans.own_folder(), path)
-            except OSError as error:
-                raise SlideError(
-                    f"“{path.name}” cannot be copied into the folder of the plan "
-                    f"({error.strerror or error}); save the plan in another folder"
-                ) from error
+            name = _copy_beside_plan(path, folder)
             for page, title in enumerate(found, 1):
                 slides.append(Slide(2, title, picture=picture_link(name, page)))
 
     def add() -> None:
+        if extended is None:
+            activities.begin(Occupation(Activity.CLASS))
         plans.add(*slides, title="" if plans.plan else Path(names[0]).stem[:60])
         if plans.show is not None:
             plans.show.open(plans.show.number)

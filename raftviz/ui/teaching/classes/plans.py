@@ -1,6 +1,6 @@
 """Opens class plans, changes their slides, and saves each change at once."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -11,7 +11,14 @@ from PySide6.QtCore import QObject, Signal
 from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+    Occupation,
+    Resume,
+)
 from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.file_watcher import FileWatcher
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -57,6 +64,9 @@ class ClassPlans(QObject):
         """The contents of the file when it was last read or written."""
         self._watcher = FileWatcher(self)
         self._watcher.changed.connect(self._reread)
+        self._activities = context.get(Activities)
+        self._activities.add_part(self._suspend)
+        self._list_suspended: Callable[[], object] = nothing
 
     @property
     def folder(self) -> Path | None:
@@ -88,7 +98,10 @@ class ClassPlans(QObject):
             message = f"The class plan {name} was not opened: {_reason(error)}"
             self._context.controller.show_open_failure(with_full_stop(message))
             return
-        self.close()
+        if keeps_run:
+            self.close()
+        else:
+            self._activities.begin(Occupation(Activity.CLASS))
         self._remember(Path(name).absolute(), data)
         for path in self._own_path():
             self._context.preferences.add_recent(str(path))
@@ -105,9 +118,40 @@ class ClassPlans(QObject):
             self.show.end()
             self.plan = self.path = self.show = None
             self._watcher.watch(None)
-            self.history.clear()
+            self.history = SlideHistory(self._context.controller, self._restore)
+            self._activities.end(Activity.CLASS)
             self.changed.emit()
             self.slide_shown.emit()
+
+    def _suspend(self) -> Resume | None:
+        if self.show is None or self.plan is None:
+            return None
+        plan, path, data, history = self.plan, self.path, self._data, self.history
+        place = self.show.place()
+
+        def list_slides() -> None:
+            self._remember(path, data)
+            self.history = history
+            self._take(plan, place.number).continue_from(place)
+            self._reread()
+
+        def resume() -> None:
+            list_slides()
+            if self.show is not None and place.stop is not None:
+                self.show.open(self.show.number, place.stop)
+
+        self.close()
+        self._list_suspended = list_slides
+        return resume
+
+    def fetch_suspended(self) -> None:
+        """If no plan is open, list the slides of the suspended class beside the run, which can become a slide."""
+        if self.show is None and self._activities.can_resume(Activity.CLASS):
+            self._list_suspended()
+
+    def start_cluster(self) -> None:
+        """Ask for a new cluster, and play it beside the slides."""
+        self._context.get(SessionOpener).new_cluster(then=self.fetch_suspended)
 
     def next_slide(self) -> None:
         """Skip the rest of the current slide."""
@@ -119,6 +163,7 @@ class ClassPlans(QObject):
         from raftviz.ui.teaching.classes.slide_show import SlideShow
 
         self.plan = plan
+        self._activities.adopt(Occupation(Activity.CLASS, plan.title))
         if self.show is None:
             self.show = SlideShow(
                 self._context, lambda: self.folder, lambda: self.is_presenting, self
@@ -129,7 +174,7 @@ class ClassPlans(QObject):
         self.show.take(plan.slides, number)
         return self.show
 
-    def _remember(self, path: Path, data: bytes) -> None:
+    def _remember(self, path: Path | None, data: bytes) -> None:
         self.path, self._data = path, data
         self._watcher.watch(path)
 
@@ -151,8 +196,8 @@ class ClassPlans(QObject):
     # Change the plan
 
     def begin(self, slide: "Slide") -> None:
-        """Close the open plan, begin a new one with this slide, and show the slide."""
-        self.close()
+        """Begin a new plan with this slide, and show the slide."""
+        self._activities.begin(Occupation(Activity.CLASS))
         self.add(slide)
         if self.show is not None:
             self.show.open(0)

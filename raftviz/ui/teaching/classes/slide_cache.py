@@ -57,7 +57,7 @@ class SlideCache(QObject):
         self._prepared: dict[Content, PreparedSlide | None] = {}
         self._outlines: dict[Content, SlideOutlines] = {}
         self._story: tuple[Session, SlideOutline] | None = None
-        self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
+        self.polls: dict[Content, dict[tuple[int, int], Poll]] = {}
         self._background = BackgroundSteps(self, context.controller.clock)
 
     def take(self, slides: Sequence[Slide]) -> None:
@@ -90,7 +90,7 @@ class SlideCache(QObject):
         folders = self._context.preferences.lesson_folders
         prepared = yield from preparing(slide, self._folder(), folders)
         run = prepared.run if prepared and prepared.text else None
-        if run is not None and self._lessons.is_open_homework(run.lesson):
+        if run is not None and self._lessons.active.is_open_homework(run.lesson):
             raise SlideError(
                 f"“{run.lesson.title}” gives points in the open homework, and a slide shows its "
                 "solutions. Close the homework first"
@@ -115,7 +115,7 @@ class SlideCache(QObject):
             self._prepared[key] = prepared
         self.faults.pop(key, None)
         if prepared is not None and prepared.run is not None:
-            prepared.run.progress.polls = self._polls.setdefault(key, {})
+            prepared.run.progress.polls = self.polls.setdefault(key, {})
 
     def outline_of(self, slide: Slide, shown: Session) -> SlideOutline | None:
         """Return the layout of the stage for a slide, a story or a copy of them. Other runs get None."""

@@ -199,7 +199,7 @@ class SlideList(QToolBar):
         menu.addSeparator()
         own = menu.addMenu("Your own slide")
         own.addAction(context.actions["add-slide"])
-        own.addAction("Start a cluster for a new story…", context.actions["new"].trigger)
+        own.addAction("Start a cluster for a new story…", self._plans.start_cluster)
         own.addAction("Text only…", self._add_text)
         own.addAction("Question…", partial(self._add_text, asks=True))
         lessons, parts = menu.addMenu("From the students' lessons"), dict[str, QMenu]()

@@ -15,6 +15,10 @@ from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, S
 from raftviz.teaching.classes.slide_pictures import SlidePicture
 from raftviz.teaching.classes.stop_pace import StopPace, clock_haste
 from raftviz.teaching.classes.story_steps import STEP_NAME
+from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.ui.base.activities import (
+    Activities,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -31,6 +35,18 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _LAST = -1
 """Stands for the index of a slide's last stop."""
+
+
+@attrs.frozen
+class ShowPlace:
+    """Where a suspended class stands."""
+
+    number: int
+    stop: int | None
+    """The index of the slide's stop, or None if the window shows the teacher's own run."""
+    has_begun: bool
+    started_s: float
+    polls: dict[Content, dict[tuple[int, int], Poll]]
 
 
 class SlideShow(QObject):
@@ -119,6 +135,17 @@ class SlideShow(QObject):
         if shown and shown.moment and shown.run and self._opened == self.slide.content:
             shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.title)
             self._lessons.changed.emit()
+
+    def place(self) -> ShowPlace:
+        """Return where the class stands."""
+        is_on_slide = (self.is_visible or self.is_only_title) and not self._filing.is_modified
+        stop, started_s = self._index if is_on_slide else None, self._started_s
+        return ShowPlace(self.number, stop, self.has_begun, started_s, self.cache.polls)
+
+    def continue_from(self, place: ShowPlace) -> None:
+        """Take the clock and the votes of an earlier show of these slides."""
+        self.has_begun, self._started_s = place.has_begun, place.started_s
+        self.cache.polls = place.polls
 
     def end(self) -> None:
         """Stop showing slides."""
@@ -308,7 +335,8 @@ class SlideShow(QObject):
             self.shown = self.cache.get(slide.content)
             self._retitle()
             if self.shown is not None:
-                self._enter(self.shown, index)
+                with self._context.get(Activities).within():
+                    self._enter(self.shown, index)
             self._panels = self.panels
             self.slide_shown.emit()
             self.changed.emit()

@@ -163,7 +163,7 @@ def _end_of(text: str, variants: tuple[str, ...], secrecy: Secrecy) -> Session:
     scenario = parse_scenario(text)
     settings = attrs.evolve(scenario.settings, variants=variants)
     session = Session.of_scenario(attrs.evolve(scenario, settings=settings))
-    session.spoilers.of_lesson = lambda: secrecy
+    session.spoilers.of_story = lambda: secrecy
     session.spoilers.staged = lambda: WATCHED_STORY
     session.go_to_end()
     return session

@@ -80,7 +80,7 @@ def _story_home(run: LessonRun, mistake: Answer, *, is_open: bool) -> Session:
     """
     home = copy.copy(run.session)
     secrecy = secrecy_after(mistake, run.current, run.lesson.servers, home.spoilers.details)
-    home.spoilers = attrs.evolve(home.spoilers, of_lesson=lambda: secrecy)
+    home.spoilers = attrs.evolve(home.spoilers, of_story=lambda: secrecy)
     home.history = copy.copy(home.history)
     home.history.hides_right_answers = is_open
     return home

@@ -9,6 +9,10 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
+from raftviz.ui.base.activities import (
+    Activities,
+    Resume,
+)
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
@@ -27,8 +31,8 @@ def obstacle(session: Session) -> str:
         return obstacle_text(reason)
     if session.history.own_rules:
         return "You cannot take over a server while the cluster uses your own rules."
-    of_lesson = session.spoilers.of_lesson
-    if of_lesson is not None and of_lesson().hides_conclusions:
+    secrecy = session.spoilers.of_author
+    if secrecy is not None and secrecy.hides_conclusions:
         return "Answer the question of the lesson before you take over a server."
     if session.moment.network.all_variants:
         return CHANGED_RULES
@@ -73,6 +77,7 @@ class Takeover(QObject):
         self._controller.state_changed.connect(self._follow)
         self._controller.time_advanced.connect(self._follow)
         self._controller.session_changed.connect(self.end)
+        context.get(Activities).add_part(self._suspend)
 
     def begin(self, server: int) -> None:
         """Take over a server, and play until its first decision."""
@@ -82,12 +87,27 @@ class Takeover(QObject):
         session = self._session = controller.session
         if not session.can_extend_branch:  # The server has already made the later decisions.
             controller.open_branch()
-        self.server, session.waits_before = server, self._waits_before
-        mode = Mode("Give the server back", lambda: bool(self.server), self.end)
-        self._context.modes.enter(mode, has_hint=True)
+        self._take(server)
         controller.select(None)
         self.changed.emit()
         controller.play()
+
+    def _take(self, server: int) -> None:
+        self.server, self._session.waits_before = server, self._waits_before
+        mode = Mode("Give the server back", lambda: bool(self.server), self.end)
+        self._context.modes.enter(mode, has_hint=True)
+
+    def _suspend(self) -> Resume | None:
+        server, session, question = self.server, self._session, self.question
+
+        def resume() -> None:
+            if session is self._controller.session:
+                self._session, self._met = session, question
+                self._take(server)
+                self._ask(question)
+
+        self.end()
+        return resume if server else None
 
     def end(self) -> None:
         """Let Raft decide again."""

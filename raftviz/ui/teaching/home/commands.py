@@ -13,7 +13,7 @@ def _toggle_at_start(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "home-page", "Home", "File", (),
-        "Show the home page with a running cluster, the course and all other jobs. What is open stays open.",
+        "Show the home page with a running cluster, the course and all other jobs. It leads back to what you leave.",
         lambda c: c.get(HomeController).show(),
     ),
     WindowCommand(

@@ -12,6 +12,10 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.ui.base.activities import (
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import session_label
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -47,9 +51,6 @@ STAYING = frozenset((
 All other commands leave the page, for example if the user chooses them in the command palette.
 """
 
-_OWN_PAGES = frozenset(("variants", "find", "try-a-setting", "election-timeouts", "write-raft"))
-"""The commands whose tiles begin another job. Their pages must not open inside the last lesson."""
-
 
 class HomeController(QObject):
     """Creates the page when it is first shown, unless ``show`` receives the page of the first frame."""
@@ -63,7 +64,7 @@ class HomeController(QObject):
         super().__init__(context.window)
         self._context, self._controller = context, context.controller
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
-        self._theme = LIGHT
+        self._activities, self._theme = context.get(Activities), LIGHT
         self._focus: QWidget | None = None
         """The widget that had the focus before the page was shown."""
         self.page: HomePage | None = None
@@ -103,6 +104,7 @@ class HomeController(QObject):
         is_first = self.page is None
         self.opening.emit()
         self._controller.pause()
+        self._activities.is_at_home = True
         if not was_shown:
             self._focus = None if page else context.window.focusWidget()
         if self.page is None:
@@ -144,6 +146,7 @@ class HomeController(QObject):
             focus = self._context.stage_parts["cluster"]
         focus.setFocus()
         self.page.hide()
+        self._activities.is_at_home = False
         self._context.update_actions()
 
     @without_reader_events()
@@ -188,7 +191,7 @@ class HomeController(QObject):
 
     def _connect(self, page: "HomePage") -> None:
         context, wanted = self._context, page.wanted
-        wanted.command.connect(self._run_command)
+        wanted.command.connect(lambda id_: context.actions[id_].trigger())
         wanted.lesson.connect(self.open_lesson)
         wanted.file.connect(context.get(SessionOpener).open_path)
         wanted.sheet.connect(self.show_sheet)
@@ -203,7 +206,7 @@ class HomeController(QObject):
         ]
         for id_ in context.actions.keys() - STAYING:
             context.actions[id_].triggered.connect(self.leave)
-        context.before_showing_panel.append(self.leave)
+        context.before_showing_panel.append(self._leave_for)
         context.get(ClassPlans).slide_shown.connect(self.leave)
         self._controller.session_changed.connect(self.leave)
         self._controller.said.connect(page.show_message)
@@ -216,12 +219,15 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.overview import Overview
 
         assert self.page is not None
-        sheet, run, session = self.page.sheet, self._lessons.run, self._controller.session
-        if run is not None:
-            title = "the challenge" if run.lesson.is_challenge else "the lesson"
-            sheet.offer_way_back("the round" if self._lessons.series else title)
-        elif len(session.branch):
-            sheet.offer_way_back("your run")
+        sheet, activities = self.page.sheet, self._activities
+        if (covered := activities.occupation).title:
+            sheet.offer_way_back(covered.activity.value)
+        elif len(self._controller.session.branch):
+            sheet.offer_way_back(Activity.RUN.value)
+        if isinstance(sheet, Overview) and (suspended := activities.suspended):
+            sheet.offer_suspended(
+                [(left.title, partial(activities.resume, left.activity)) for left in suspended]
+            )
         if isinstance(sheet, Overview) and sheet.homework and self._lessons.homework_title:
             sheet.homework.about.setText(self._lessons.homework_title)
             sheet.homework.setAccessibleDescription(self._lessons.homework_title)
@@ -246,16 +252,13 @@ class HomeController(QObject):
 
     # Perform clicks
 
-    def _run_command(self, id_: str) -> None:
-        def run_in_new_cluster() -> None:
-            self._controller.open(Session.of_settings(FIRST_CLUSTER))
-            action.trigger()
-
-        action = self._context.actions[id_]
-        if id_ in _OWN_PAGES and self._lessons.run is not None:
-            self._filing.keep_before(run_in_new_cluster)
-        else:
-            action.trigger()
+    def _leave_for(self, panel: str) -> None:
+        """Leave the page for a panel. It opens in the suspended activity only if it needs this activity's run."""
+        if self._context.arrangement.needs_no_run(panel):
+            self._activities.begin_page()
+        elif panel == PanelId.WRITE_RAFT and self.is_shown:
+            self._lessons.lab.begin()
+        self.leave()
 
     def _go_back(self) -> None:
         """Return to the previous sheet, or from the overview to what is open. An unused cluster begins to play."""
@@ -263,7 +266,7 @@ class HomeController(QObject):
             self.show_sheet(self.page.sheet.up_id)
             return
         self.leave()
-        if self._lessons.run is None and not len(self._controller.session.branch):
+        if not (self._activities.occupation.title or len(self._controller.session.branch)):
             self._controller.play()
 
     def open_lesson(self, name: str) -> None:

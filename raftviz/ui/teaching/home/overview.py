@@ -1,6 +1,6 @@
 """The first sheet of the home page: the place of the running cluster, the four entrances and the recent files."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -149,6 +149,20 @@ class Overview(HomeSheet):
         directions = self._foot_row.Direction
         fits = needed <= self.contents_width
         self._foot_row.setDirection(directions.LeftToRight if fits else directions.TopToBottom)
+
+    def offer_suspended(self, ways_back: Sequence[tuple[str, Callable[[], object]]]) -> None:
+        """Add a row of links to suspended activities. Each has a title, and a function that resumes it."""
+        links = [
+            text_button(
+                "suspended", shortened(title), resume, f"Continue “{title}” where you left it."
+            )
+            for title, resume in ways_back
+        ]
+        for link in links:
+            link.setProperty("accent", "true")
+        self.head.addWidget(
+            FlowRow(text_label("Back to:", tone="muted", wraps=False), *links, spacing=10)
+        )
 
     def offer_unsaved(self, title: str, restore: Callable[[], object]) -> None:
         """Add a session that was closed without saving to the end of the recent files."""

@@ -112,7 +112,7 @@ def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
 def _begin_with_deck(context: AppContext) -> None:
     from raftviz.ui.teaching.classes.deck_import import ask_for_decks  # noqa: PLC0415 - rarely needed
 
-    ask_for_decks(context, begins_plan=True)
+    ask_for_decks(context)
 
 
 def _begin_plan(context: AppContext) -> None:

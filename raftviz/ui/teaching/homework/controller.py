@@ -47,7 +47,7 @@ class HomeworkController(QObject):
         self._lessons.changed.connect(self._follow_student)
         self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
         self._lessons.steps.follows_page = lambda: self._lessons.is_homework and self._is_page
-        self._lessons.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
+        self._lessons.active.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
         self._lessons.steps.confirm_loss = self._confirm_loss
         self._lessons.steps.steps_at_stake = lambda: self._steps_at_stake(self._own_lesson)
         if self._preferences.homework and path_exists(self._preferences.homework):
@@ -112,6 +112,8 @@ class HomeworkController(QObject):
                 ("close", "Close", nothing),
             )
             return False
+        if self._preferences.homework not in ("", str(path)):
+            self._lessons.active.forget_suspended()
         self._preferences.homework = str(path)
         self._assign(self.assignment)
         if was_at_stake and not self._lessons.hides_solutions:
@@ -159,6 +161,7 @@ class HomeworkController(QObject):
         """Stop offering the assignment. The student's work stays stored."""
         if self._lessons.hides_solutions:
             self._lessons.close()  # Otherwise, the lesson would no longer ask before it costs points.
+        self._lessons.active.forget_suspended()
         self.assignment, self._preferences.homework = None, ""
         self._lessons.opened_item = None
         self._lessons.changed.emit()
@@ -217,7 +220,7 @@ class HomeworkController(QObject):
         student_id = self._lessons.progress.store.student_id()
         start = partial(self._filing.keep_before, partial(self._start_lesson, item))
         if item.kind is ItemKind.EXERCISE:
-            self._lessons.close()
+            self._lessons.lab.show()
             if (lab := self._lessons.lab).path is None and lab.last_file is not None:
                 lab.open_file(lab.last_file)
             self._context.show_in_panel(PanelId.WRITE_RAFT, item.rule)
@@ -238,7 +241,6 @@ class HomeworkController(QObject):
         assert self.assignment is not None
         number = self.assignment.items.index(item) + 1
         caption = f"Homework item {number} · {counted(item.points, 'point')}"
-        self._context.get(ClassPlans).close()
         try:
             text = text_of(store, item)
             steps = item.steps_of(lesson := text.parse())

@@ -17,7 +17,6 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.bar import RunBar
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
@@ -123,7 +122,6 @@ class GradingController(QObject):
         def show() -> None:
             assert self.dialog is not None
             self.dialog.hide()
-            context.get(ClassPlans).close()
             session.title = f"Run of {name}"
             session.restore_cursor(Cursor(end.branch, start.count, start.time_us))
             session.pause_at(end.branch, end.count)

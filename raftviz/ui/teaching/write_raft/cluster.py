@@ -8,10 +8,14 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.ui.base.activities import (
+    WRITE_RAFT,
+    Activities,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import REQUESTS_US
-from raftviz.ui.base.session.controller import SessionController
 
 if TYPE_CHECKING:
     from raftviz.teaching.write_raft.rule_file import WrittenRule
@@ -36,11 +40,10 @@ class OwnRulesCluster(QObject):
     opened = Signal()
     """Emitted after the window has begun to show this cluster."""
 
-    def __init__(
-        self, controller: SessionController, filing: DocumentController, parent: QObject
-    ) -> None:
+    def __init__(self, context: AppContext, parent: QObject) -> None:
         super().__init__(parent)
-        self._controller, self._filing = controller, filing
+        self._controller, self._filing = context.controller, context.get(DocumentController)
+        self._activities = context.get(Activities)
         # Without requests, the cluster would never use most of the student's rules.
         self.settings, self.title = attrs.evolve(FIRST_CLUSTER, requests_us=REQUESTS_US), TITLE
         self.session: Session | None = None
@@ -90,7 +93,8 @@ class OwnRulesCluster(QObject):
             self.session = Session.of_settings(self.settings, self.title)
             self.session.history.needs_own_rules = True  # even before the rules are loaded
             self._plays_next = True
-        self._controller.open(self.session)
+        with self._activities.within(WRITE_RAFT):
+            self._controller.open(self.session)
         if is_new:
             self._load_rules()
         self.opened.emit()

@@ -1,6 +1,6 @@
 """The commands for writing rules."""
 
-from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.write_raft.controller import LabController
@@ -14,10 +14,11 @@ def _is_watching(context: AppContext) -> bool:
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
-    WindowCommand.for_panel(
-        PanelId.WRITE_RAFT, "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
+    WindowCommand(
+        str(PanelId.WRITE_RAFT), panel_title(PanelId.WRITE_RAFT), "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
         "Write parts of the Raft algorithm yourself, in Python. raftviz tests your code, and can simulate "
         "a cluster that runs your code.",
+        lambda c: c.get(LabController).show(),
     ),
     WindowCommand(
         "check-implementation", "Check my implementation…", "Lessons", ("Alt+0",),

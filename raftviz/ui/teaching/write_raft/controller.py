@@ -23,6 +23,11 @@ from raftviz.teaching.write_raft.rule_file import (
     changed_rules,
     read_rules,
 )
+from raftviz.ui.base.activities import (
+    WRITE_RAFT,
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -54,8 +59,6 @@ class LabController(QObject):
 
     changed = Signal()
     """Emitted when the file or the result of a rule has changed."""
-    counterexample_opens = Signal()
-    """Emitted before a counterexample replaces the open session."""
 
     def __init__(
         self, context: AppContext, filing: DocumentController, opener: SessionOpener
@@ -65,6 +68,7 @@ class LabController(QObject):
         self._controller = context.controller
         self._filing = filing
         self._opener = opener
+        self._activities = context.get(Activities)
         self.path: Path | None = None
         """The student's file, or None. The user has confirmed that raftviz can run it."""
         self.rules: dict[str, WrittenRule] = {}
@@ -73,8 +77,8 @@ class LabController(QObject):
         """The reason why the file cannot be read, or an empty text."""
         self.editor_note = ""
         """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
-        self.cluster = OwnRulesCluster(context.controller, filing, self)
-        self.duels = DuelController(context.controller, filing, self.cluster, self)
+        self.cluster = OwnRulesCluster(context, self)
+        self.duels = DuelController(context, self.cluster, self)
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
@@ -84,8 +88,8 @@ class LabController(QObject):
         self._last_verdict: RuleResult | None = None
         """The last result of the watched rule that the user has seen."""
         self.changed.connect(self._tell_verdict)
-        self._is_in_lesson = False
-        """Whether the user has opened the last counterexample during a lesson."""
+        self._origin = Activity.EXERCISE
+        """The activity in which the user has opened the last counterexample."""
         self._trials: RuleTrials | None = None
         self._preferred = ""
         self._text = ""
@@ -113,6 +117,16 @@ class LabController(QObject):
         """The file that the user opened last, if it still exists."""
         known = (Path(name) for name in self._context.preferences.own_code)
         return next((path for path in known if path.is_file()), None)
+
+    def begin(self) -> None:
+        """Make *Write Raft* the window's activity, unless it is already."""
+        if self._activities.occupation != WRITE_RAFT:
+            self._activities.begin(WRITE_RAFT)
+
+    def show(self) -> None:
+        """Begin *Write Raft*, and show its panel."""
+        self.begin()
+        self._context.show_panel(PanelId.WRITE_RAFT)
 
     def _raise_panel(self) -> None:
         """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
@@ -345,13 +359,17 @@ class LabController(QObject):
         from raftviz.files.session_file import SessionFile
 
         _compare_before_divergence(session)
-        self._is_in_lesson = self._filing.lesson_session is not None
-        self.counterexample_opens.emit()
+        if not self.is_watching:
+            is_in_lesson = self._filing.lesson_session is not None
+            self._origin = self._activities.current if is_in_lesson else Activity.EXERCISE
         self._watched = session
-        # The first Esc closes the comparison, and the next Esc closes the run.
-        mode = Mode(self.way_back_title, lambda: self.is_watching, self.go_back)
-        self._context.modes.enter(mode, has_hint=True)
-        self._filing.take(SessionFile(session))
+        with self._activities.within(WRITE_RAFT):
+            # The first Esc closes the comparison, and the next Esc closes the run.
+            mode = Mode(self.way_back_title, lambda: self.is_watching, self.go_back)
+            self._context.modes.enter(mode, has_hint=True)
+            self._filing.take(SessionFile(session))
+        if self._is_in_lesson:
+            self._controller.comparing.way_back = self.go_back
         self._context.update_actions()
         self._controller.play_to_violation()
 
@@ -371,6 +389,11 @@ class LabController(QObject):
         return self._watched is not None and self._controller.session is self._watched
 
     @property
+    def _is_in_lesson(self) -> bool:
+        """Whether the counterexample has suspended a lesson."""
+        return self._origin is not Activity.EXERCISE and self._activities.can_resume(self._origin)
+
+    @property
     def way_back_title(self) -> str:
         """The title of the command that leaves the counterexample."""
         return "Return to the lesson" if self._is_in_lesson else "Return to your cluster"
@@ -378,8 +401,8 @@ class LabController(QObject):
     def go_back(self) -> None:
         """Leave the counterexample, and show the lesson or the student's cluster."""
         if self._is_in_lesson:
-            # When the comparison closes, the lesson continues automatically.
-            self._controller.comparing.stop()
+            self._activities.resume(self._origin)
+            self._activities.forget(Activity.EXERCISE)
         else:
             self.cluster.show()
 

@@ -4,8 +4,7 @@ import attrs
 from PySide6.QtCore import QObject
 
 from raftviz.teaching.write_raft.duel import Duel, DuelRecord, code_of_rule
-from raftviz.ui.base.files.controller import DocumentController
-from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 
 # Imports inside functions make the window open faster.
@@ -18,16 +17,10 @@ _FILE_NAME = "the duel"
 class DuelController:
     """Stores the last duel with its record, and runs its rule in a separate cluster."""
 
-    def __init__(
-        self,
-        controller: SessionController,
-        filing: DocumentController,
-        own_cluster: OwnRulesCluster,
-        parent: QObject,
-    ) -> None:
-        self._controller, self._own_cluster = controller, own_cluster
+    def __init__(self, context: AppContext, own_cluster: OwnRulesCluster, parent: QObject) -> None:
+        self._controller, self._own_cluster = context.controller, own_cluster
         self.duel: Duel | None = None
-        self.cluster = OwnRulesCluster(controller, filing, parent)
+        self.cluster = OwnRulesCluster(context, parent)
         """The cluster with the rule of the duel. It waits for the player, so that no chance is missed."""
         self.cluster.starts_playing = False
 

@@ -8,6 +8,9 @@ from PySide6.QtCore import QObject, QTimer
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.units import US_PER_S
 from raftviz.live.event_file import EventError, EventFileReader
+from raftviz.ui.base.activities import (
+    Activities,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.player import FRAME_MS
@@ -128,7 +131,8 @@ class LiveController(QObject):
         is_deleted = session.count < tail.first
         session.use_shorter_history(tail)
         timeline.read_with(tail.history, self._read_for_timeline(tail.history))
-        self._controller.open(session)
+        with self._context.get(Activities).within():
+            self._controller.open(session)
         timeline.look_like(visible)
         if not isinstance(selected, PickedMessage):  # the ids of messages have changed
             self._controller.select(selected)

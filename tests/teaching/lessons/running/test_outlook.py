@@ -49,7 +49,7 @@ request x=1 to S1
 
 def after(*actions: Action, text: str = TWO_LEADERS) -> LessonRun:
     run = start_lesson(text, FIVE)
-    run.session.before_action = run.prepare_action
+    run.guide_user()
     for action in actions:
         run.session.dispatch(action)
         run.observe()

@@ -44,7 +44,7 @@ def play(run: LessonRun) -> None:
 
 def answered(body: str) -> LessonRun:
     run = start_lesson(body + END)
-    run.session.before_action = run.prepare_action
+    run.guide_user()
     answer = run.questions.answer(0)
     assert answer is not None
     run.reveals.expect(answer)

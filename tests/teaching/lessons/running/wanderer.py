@@ -26,7 +26,7 @@ MOST_HINTS = 25
 
 def make_move(run: LessonRun, move: acts.Action) -> None:
     """Make a move, and watch it to its end."""
-    run.session.before_action = run.prepare_action
+    run.guide_user()
     run.session.dispatch(move)
     run.observe()
     run.reveals.leave()

@@ -247,7 +247,7 @@ def test_a_resting_lesson_shows_no_later_response(person: Person) -> None:
     person.press("F5")
     answered(person)
     session = person.session
-    session.spoilers.of_lesson = lambda: NO_SECRETS
+    session.spoilers.of_story = lambda: NO_SECRETS
     session.seek_event(session.count - 2)
     session.come_to_rest()
     view(person).show_seen(seen=True)

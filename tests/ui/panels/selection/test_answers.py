@@ -236,7 +236,7 @@ def test_the_way_back_does_not_lead_to_a_deleted_branch(person):
 
 def test_in_a_lesson_the_answers_wait_until_the_student_asks(person):
     panel(person).marking.setChecked(False)
-    person.session.spoilers.of_lesson = Secrecy
+    person.session.spoilers.of_story = Secrecy
     person.window.controller.refresh()
     assert not panel(person).isVisible()
     person.window.command_actions["analyze"].trigger()
@@ -244,13 +244,13 @@ def test_in_a_lesson_the_answers_wait_until_the_student_asks(person):
 
 
 def test_asking_during_a_question_says_why_no_answer_appears(person):
-    person.session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
+    person.session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     person.window.command_actions["analyze"].trigger()
     assert person.status == HIDDEN_ANSWERS
 
 
 def test_a_question_hides_whether_an_entry_can_be_lost(person):
-    person.session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
+    person.session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     person.window.controller.select(PickedEntry(1, 2, 2))
     assert person.value_of("stored on").isVisible()
     assert not panel(person).isVisible()

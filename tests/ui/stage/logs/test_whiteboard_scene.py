@@ -148,20 +148,20 @@ def pictures_of_last_move(session):
 
 def test_a_lesson_can_hide_next_index():
     session = board(COMMITTED)
-    session.spoilers.of_lesson = lambda: Secrecy(withheld=frozenset({"indexes"}))
+    session.spoilers.of_story = lambda: Secrecy(withheld=frozenset({"indexes"}))
     assert {table.rows[1].pointers for table in pictures_of_last_move(session)} == {()}
 
 
 def test_a_lesson_can_hide_who_knows_of_a_commit():
     session = board(COMMITTED)
     secrecy = Secrecy(phase=Phase.PENDING, withheld=frozenset({"commit_index"}))
-    session.spoilers.of_lesson = lambda: secrecy
+    session.spoilers.of_story = lambda: secrecy
     assert not any(row.body.known for row in offers_of(session).table.rows)
 
 
 def test_a_wipe_is_told_by_its_result_without_terms():
     session = board(f"{WRITTEN}; crash S1; whiteboard off; wipe S1")
-    session.spoilers.of_lesson = lambda: Secrecy(precedes_terms=True)
+    session.spoilers.of_story = lambda: Secrecy(precedes_terms=True)
     assert sentence(session) == "S1 lost all data on its disk."
 
 
@@ -200,7 +200,7 @@ def test_each_event_of_random_moves_has_a_sentence_no_harm_and_only_possible_off
 def offers_with_disks(moves):
     session = board(moves)
     details = session.moment.secrecy.details | {"disks", "voted_for"}
-    session.spoilers.of_lesson = lambda: Secrecy(details=details)
+    session.spoilers.of_story = lambda: Secrecy(details=details)
     return offers_of(session)
 
 
@@ -297,7 +297,7 @@ def test_a_waiting_message_hides_no_vote():
 
 def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals():
     session = board(REFUSED)
-    session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
+    session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     assert offers_of(session).table.rows[3].note.lines[1:] == (
         "S4 is not elected",
         "3 of 5 refused",
@@ -323,7 +323,7 @@ def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals()
 )
 def test_refusals_are_counted_by_the_voters_and_the_rule(cluster, moves, counts):
     session = board(moves, cluster)
-    session.spoilers.of_lesson = lambda: Secrecy(phase=Phase.PENDING)
+    session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     note = offers_of(session).table.rows[2].note
     assert [line for line in (note.lines if note else ()) if line.endswith("refused")] == counts
 
@@ -405,7 +405,7 @@ def test_the_tooltip_of_each_copy_says_once_why_it_is_not_committed(row):
 
 def test_the_only_shown_server_takes_a_request_right_after_its_restart():
     session = board(f"{COMMITTED}; crash S1; restart S1; whiteboard off")
-    session.spoilers.of_lesson = lambda: Secrecy(details=frozenset())
+    session.spoilers.of_story = lambda: Secrecy(details=frozenset())
     assert [offer.server for offer in offers_of(session).all if offer.place == "write"] == [1]
 
 
@@ -414,7 +414,7 @@ def after_a_decision(phase=Phase.PENDING):
     withheld = frozenset({"commit_index", "values"})
     secrecy = Secrecy(phase=phase, withheld=withheld)
     session.spoilers.staged = lambda: Staging(own_server=1)
-    session.spoilers.of_lesson = lambda: secrecy
+    session.spoilers.of_story = lambda: secrecy
     return offers_of(session)
 
 

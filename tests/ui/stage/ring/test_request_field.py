@@ -126,7 +126,7 @@ def test_esc_closes_the_field(person: Person) -> None:
 
 
 def test_a_request_does_not_play_the_answer_to_an_open_question(person: Person) -> None:
-    person.session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    person.session.spoilers.of_story = lambda: OPEN_QUESTION
     enter(open_field(person), "x=5")
     assert not person.session.playback.playing
 

@@ -282,7 +282,7 @@ def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
 def test_an_open_question_removes_the_results(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
-    person.session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    person.session.spoilers.of_story = lambda: OPEN_QUESTION
     person.window.controller.refresh()
     assert not view.results.isVisible()
     assert not view.button.isEnabled()
@@ -292,7 +292,7 @@ def test_an_open_question_removes_the_results(shared_window) -> None:
 def test_the_answer_to_the_question_removes_its_message(shared_window) -> None:
     person, view = opened(shared_window, session_of("cluster 3\nuntil leader\n"))
     for secrecy in (OPEN_QUESTION, NO_SECRETS):
-        person.session.spoilers.of_lesson = lambda secrecy=secrecy: secrecy
+        person.session.spoilers.of_story = lambda secrecy=secrecy: secrecy
         person.window.controller.refresh()
         if secrecy is OPEN_QUESTION:
             person.window.command_actions["how-likely"].trigger()

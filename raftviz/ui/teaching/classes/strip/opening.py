@@ -88,12 +88,16 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
         draft = yield from next(iter(sources.values()))()
         found.append((yield from draft.finishing()) if plans.is_presenting else draft)
 
+    def add(*slides: Slide) -> str:
+        plans.fetch_suspended()
+        return plans.add(*slides)
+
     def show() -> None:
         if isinstance(story := found[0], Slide):
-            plans.add(story)
+            add(story)
         else:
             context.open_dialog(
-                StoryStrip(context, Story((story,)), plans.add, sources, StoryPlace(plans.path))
+                StoryStrip(context, Story((story,)), add, sources, StoryPlace(plans.path))
             )
 
     context.run_task(

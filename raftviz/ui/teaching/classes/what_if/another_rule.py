@@ -123,6 +123,6 @@ def _cluster_with(change: str, slide_options: Options) -> Detour:
     reads = "index" if slide_options.reads == "index" else "log"
     options = attrs.evolve(FIRST_CLUSTER.options, reads=reads)
     session = Session.of_settings(attrs.evolve(FIRST_CLUSTER, options=options, variants=(change,)))
-    session.spoilers.of_lesson = lambda: _SECRECY
+    session.spoilers.of_story = lambda: _SECRECY
     session.seek(int(session.simulate_until(_ELECTED_US)))
     return Detour(session)

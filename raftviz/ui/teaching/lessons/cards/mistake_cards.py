@@ -20,7 +20,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list[QWidget]:
     """Return the rule that a change lacks, unless the lesson can still give points."""
-    if lessons.is_homework or lessons.is_open_homework(run.lesson):
+    if lessons.is_homework or lessons.active.is_open_homework(run.lesson):
         return []
     return missing_rule(change, run.session.moment, lessons.side_trips.show_rule)
 

@@ -1,6 +1,7 @@
 """The Lessons panel: the current step of the open lesson."""
 
 from collections.abc import Callable
+from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
@@ -12,6 +13,11 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.activities import (
+    LESSON_ACTIVITIES,
+    Activities,
+    Activity,
+)
 from raftviz.ui.base.qt.announcements import visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -71,7 +77,9 @@ class LessonPanel(View):
         tools = context.actions["lesson-tools"]
         self.hide_tools = small_button("tools", "Hide the tools", tools.trigger, tools.statusTip())
         self.hide_tools.setProperty("primary", "true")
-        self.leave = link_button("‹ Back to your cluster", lessons.active.own_cluster.reopen)
+        self._activities = context.get(Activities)
+        resume_run = partial(self._activities.resume, Activity.RUN)
+        self.leave = link_button("‹ Back to your cluster", resume_run)
         again = context.actions["lesson-start-again"]
         self.start_again = link_button("Start again", again.trigger, tip=again.statusTip())
         self._part = ElidedLabel()
@@ -488,7 +496,9 @@ class LessonPanel(View):
         run = self.lessons.run
         is_over = run is None or (run.is_finished and not self.lessons.series)
         can_leave = (
-            self.lessons.active.own_cluster.can_reopen and not self.lessons.audience.is_enlarged
+            self._activities.occupation.activity in LESSON_ACTIVITIES
+            and self._activities.can_resume(Activity.RUN)
+            and not self.lessons.audience.is_enlarged
         )
         self.leave.setVisible(is_over and can_leave)
 

@@ -1,26 +1,33 @@
 """Holds the open lesson, and keeps the window and the stored progress up to date with it."""
 
-from collections.abc import Container
+from collections.abc import Callable, Container
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from raftviz.core.session.stop_context import StopContext
+from raftviz.core.session.lesson_hooks import NO_LESSON
 from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.write_raft.exercises import SURVIVED
+from raftviz.ui.base.activities import (
+    LESSON_ACTIVITIES,
+    Activities,
+    Activity,
+    Occupation,
+    Resume,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
-from raftviz.ui.teaching.lessons.control.interruption import Interruption
-from raftviz.ui.teaching.lessons.control.own_cluster import OwnCluster
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.view_director import ViewDirector
 from raftviz.ui.teaching.write_raft.controller import LabController
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.library.source import LessonText
+    from raftviz.teaching.lessons.model.lesson import Lesson
     from raftviz.teaching.lessons.running.runner import LessonRun
 
 # Imports inside functions make the window open faster.
@@ -50,11 +57,12 @@ class ActiveLesson(QObject):
         self.is_resumed = False
         """Whether the lesson continues earlier work. Then the panel offers to start again."""
         self._notices: dict[int, str] = {}
-        self.own_cluster = OwnCluster(self._filing)
+        self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
+        """Returns whether a lesson, which need not be open, can still give points."""
         self.view = ViewDirector(context.controller, self)
-        self._interruption = Interruption(context, self)
+        self._activities = context.get(Activities)
+        self._activities.add_part(self._suspend)
         self._lab.changed.connect(self._rules_changed)
-        self._lab.counterexample_opens.connect(self.interrupt)
         self._controller.session_changed.connect(self._session_changed)
         self._rest = QTimer(self, singleShot=True, interval=_REST_MS)
         self._rest.timeout.connect(self.save_place)
@@ -140,73 +148,78 @@ class ActiveLesson(QObject):
         if not run.is_slide:  # A class plan has one message for all its slides.
             data = run.lesson.data
             self._notices[run.number] = missing_font_message(decode_text(data, len(data), "lesson"))
-        # The student returns to the lesson from a run that explained an answer. This run is not the
-        # student's own cluster.
-        returns = self._interruption.resume is not None
-        self._interruption.forget()
+        with self._activities.within(None if run.is_slide else self._occupation_with(run)):
+            self._open(run, text)
+
+    def _open(self, run: "LessonRun", text: "LessonText | None") -> None:
         # Later, these two calls would build the new cards on the old session.
         self._controller.leave_aside()
         self._controller.pause()
         self.run, self.text = run, text
         self._filing.lesson_session = run.session
-        run.session.stops_at = run.questions.stops_at
-        run.session.before_action = run.prepare_action
-        run.session.plays_action = lambda: run.reveals.plays_action
-        run.session.passage_moments = lambda: [text.moment for text in run.folding.texts]
-        run.session.spoilers.of_lesson = lambda: run.secrecy
-        run.session.spoilers.staged = lambda: run.staging
-        self.own_cluster.open_lesson(lambda: self._controller.open(run.session), keeps=not returns)
+        run.guide_user()
+        self._controller.open(run.session)
         self.opened.emit()
         self.view.forget(run)
         self.update()
 
-    def close(self) -> None:
-        """Close the lesson, but keep its cluster open."""
+    def _occupation_with(self, run: "LessonRun") -> Occupation:
+        lesson = run.lesson
+        if lesson.name == UNSTORED:
+            return Occupation(Activity.PRACTICE, "Practice")
+        if lesson.is_test:
+            return Occupation(Activity.TEST, lesson.title, lambda: not run.is_finished)
+        activity = Activity.CHALLENGE if lesson.is_challenge else Activity.LESSON
+        return Occupation(activity, lesson.title, lambda: self.is_open_homework(lesson))
+
+    def _suspend(self) -> Resume | None:
+        run, text = self.run, self.text
+        if run is None:
+            return None
+
+        def resume() -> None:
+            run.blocks.repeat_view_directive()
+            self.is_resumed, self._notices = False, {}
+            self._open(run, text)
+
+        self._put_away()
+        return None if run.is_slide else resume
+
+    def _put_away(self) -> None:
         self.save_place()
-        run, self.run, self.text = self.run, None, None
-        self._filing.lesson_session = None
+        self.run = self.text = self._filing.lesson_session = None
         self.view.clear()
         self.closed.emit()
         self.changed.emit()
+
+    def close(self) -> None:
+        """Close the lesson, but keep its cluster open."""
+        run = self.run
+        self._activities.end(*LESSON_ACTIVITIES)
+        self._put_away()
         if run is not None:
-            run.session.stops_at = lambda _: True
-            run.session.before_action = lambda: None
-            run.session.plays_action = lambda: False
-            run.session.passage_moments = list
+            run.session.spoilers.lesson = NO_LESSON
             run.reveals.forget()
-            run.session.spoilers.of_lesson, run.session.stop_context = None, StopContext
-            run.session.spoilers.staged = None
             run.session.leave_rest()
             self._hide_variants(run, closes=True)
             if self._controller.session is run.session:
                 self._controller.suggest_speed(None)
 
+    def forget_suspended(self) -> None:
+        """Offer no way back to suspended lessons, because they do not fit the stored progress anymore."""
+        self._activities.forget(*LESSON_ACTIVITIES)
+
     def discard(self, lessons: Container[str]) -> None:
-        """Close the lesson without storing its place if it has one of these names. End an interruption."""
-        self._interruption.forget()
+        """Close the lesson without storing its place if it has one of these names."""
+        self.forget_suspended()
         if self.run is not None and not self.run.is_slide and self.run.lesson.name in lessons:
             with self._progress.paused():
                 self.close()
 
     def _session_changed(self) -> None:
-        session = self._controller.session
-        if self.run is not None and session is not self.run.session:
-            self._interruption.watched = session
+        """Close the lesson of a slide when the class shows another run."""
+        if self.run is not None and self._controller.session is not self.run.session:
             self.close()
-        elif session is not self._interruption.watched:
-            self._interruption.forget()
-
-    def interrupt(self) -> None:
-        """Before a comparison replaces the lesson, arrange that the lesson continues afterwards."""
-        run, text = self.run, self.text
-        if run is None or text is None:
-            return
-
-        def resume() -> None:
-            run.blocks.repeat_view_directive()
-            self._filing.keep_before(lambda: self._show(run, text))
-
-        self._interruption.resume = resume
 
     # Update the window
 

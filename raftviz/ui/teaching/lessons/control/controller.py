@@ -13,6 +13,10 @@ from raftviz.resources import lesson_path
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.progress.course import Course, CourseItem
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.activities import (
+    Activities,
+    Resume,
+)
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -83,8 +87,7 @@ class LessonController(QObject):
         self.last_series: LessonSeries | None = None
         self.homework_steps: Callable[[], set[int]] = set
         """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
-        self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
-        """Returns whether a lesson, which need not be open, can still give points."""
+        context.get(Activities).add_part(self._suspend)
         self._wants_closing = False
         active.view.step_left.connect(self._leave_closing)
         for signal in (
@@ -215,6 +218,22 @@ class LessonController(QObject):
     def _leave_closing(self) -> None:
         self._wants_closing = False
 
+    def _suspend(self) -> Resume:
+        """End the poll, unless a class watches. The item of the homework and the closing screen return."""
+        audience, item, was_closing = self.audience, self.homework_item, self.is_closing
+        has_poll = audience.polling and not audience.is_enlarged
+
+        def resume() -> None:
+            self.opened_item, self._wants_closing = item, was_closing
+            audience.set_polling(polling=audience.polling or has_poll)
+            if self.path is not None:
+                self.reloader.reload()
+            self.changed.emit()
+
+        if has_poll:
+            audience.set_polling(polling=False)
+        return resume
+
     # Open and close lessons
 
     def open(self, name: str, step: str = "", *, resumes: bool = False) -> bool:
@@ -342,6 +361,7 @@ class LessonController(QObject):
     def leave_to_next_student(self) -> None:
         """Close a test or a lesson with work, because this work would be stored for the next student."""
         self.active.save_place()
+        self.active.forget_suspended()
         run = self.run
         if run is None or run.is_slide:
             return

@@ -92,6 +92,7 @@ class Students:
     ) -> None:
         def confirm() -> None:
             do()
+            self._lessons.active.forget_suspended()
             self._context.controller.show_status(result)
             self._lessons.progress.show_problem()
             self._lessons.changed.emit()
@@ -180,6 +181,7 @@ class StudentsDialog(Dialog):
             if closes:
                 self.accept()
             do()
+            self._lessons.active.forget_suspended()
 
         button = push_button(words, run)
         button.setAutoDefault(False)

@@ -21,7 +21,7 @@ UNSAVED_ENTRY = f"{COMMITTED}; request x=B to S1; copy S1 -> S2 but hold write"
 
 def rows(moves, secrecy):
     session = board(moves)
-    session.spoilers.of_lesson = lambda: secrecy
+    session.spoilers.of_story = lambda: secrecy
     return logs_table(stage_state(session.moment)).rows
 
 

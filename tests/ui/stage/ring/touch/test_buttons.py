@@ -47,7 +47,7 @@ def test_the_buttons_follow_the_state_of_a_server(person: Person) -> None:
 def test_in_a_lesson_an_action_closes_the_buttons_until_the_next_click(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(person.session.spoilers, "of_lesson", Secrecy)
+    monkeypatch.setattr(person.session.spoilers, "of_story", Secrecy)
     person.window.context.arrangement.set_situation(WindowFacts(WindowMode.LESSON))
     server = followers(person)[0]
     person.click_server(server)

@@ -6,6 +6,9 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.activities import (
+    Activity,
+)
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from tests.ui.user import Person, SharedWindow
@@ -62,6 +65,6 @@ def test_the_link_appears_at_the_end_of_a_lesson(person: Person) -> None:
 
 
 def test_an_untouched_cluster_gets_no_link(shared_window: SharedWindow) -> None:
-    lessons = shared_window.open(Session.of_settings(Settings())).window.lessons
-    lessons.open("why-agree")
-    assert not lessons.active.own_cluster.can_reopen
+    window = shared_window.open(Session.of_settings(Settings())).window
+    window.lessons.open("why-agree")
+    assert not window.activities.can_resume(Activity.RUN)

@@ -1,0 +1,198 @@
+"""The owner of the window's one current activity, such as a lesson or a class.
+
+Opening a session begins a new run, unless a feature opens it ``within`` its own activity. So no tile,
+link or file can bypass the owner. Before a new activity begins, the owner asks each *part* of the
+window to put away what it shows. The part returns a function that brings it back. Therefore, a
+feature never checks what else is open.
+
+The home page suspends the activity, too. But the parts are put away only when another activity
+begins, because a real cluster must keep running, and most visits end with the way back.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from enum import Enum
+from typing import TYPE_CHECKING
+
+import attrs
+from PySide6.QtCore import QObject
+
+from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.session.session import Session, is_fresh
+from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.ui.base.files.controller import KEPT, DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+
+if TYPE_CHECKING:
+    from raftviz.files.session_file import SessionFile
+
+Resume = Callable[[], object]
+"""A function that brings back what a part of the window has put away."""
+
+
+class Activity(Enum):
+    """What the window can be used for. The value completes the words “Back to”."""
+
+    RUN = "your run"
+    """A cluster, a whiteboard or a recording, also in a comparison or with a taken-over server."""
+    LESSON = "the lesson"
+    CHALLENGE = "the challenge"
+    TEST = "the test"
+    PRACTICE = "the round"
+    CLASS = "the class"
+    EXERCISE = "Write Raft"
+    LOGS = "the log files"
+    PAGE = "the page"
+    """A page that needs no run, such as a guide. It becomes a run when the user plays its cluster."""
+
+
+LESSON_ACTIVITIES = (Activity.LESSON, Activity.CHALLENGE, Activity.TEST, Activity.PRACTICE)
+
+
+@attrs.frozen
+class Occupation:
+    """One use of an activity, such as a certain lesson. Without a title, there is nothing to return to."""
+
+    activity: Activity
+    title: str = ""
+    keeps_secrets: Callable[[], bool] = attrs.field(default=lambda: False, eq=False)
+    """Returns whether the home page and its pages must hide answers about Raft meanwhile."""
+
+
+WRITE_RAFT = Occupation(Activity.EXERCISE, Activity.EXERCISE.value)
+
+
+@attrs.frozen
+class _Suspension:
+    occupation: Occupation
+    run: "SessionFile | None"
+    """The user's own run. A lesson or a slide opens its run by itself."""
+    resumes: list[Resume]
+
+
+class Activities(QObject):
+    """Knows the current activity, and the last suspended occupation with each activity."""
+
+    def __init__(self, context: AppContext, filing: DocumentController) -> None:
+        super().__init__(context.window)
+        self._context, self._controller, self._filing = context, context.controller, filing
+        self._parts: list[Callable[[], Resume | None]] = []
+        self.is_at_home = False
+        self._begun = Occupation(Activity.RUN)
+        self._suspended: dict[Activity, _Suspension] = {}
+        self._is_continuing = False
+        self._controller.session_closing.connect(self._begin_run)
+
+    def add_part(self, suspend: Callable[[], Resume | None]) -> None:
+        """Add a function that puts away what a feature shows. Later parts leave first, and return last."""
+        self._parts.append(suspend)
+
+    @property
+    def occupation(self) -> Occupation:
+        """What the window shows, or what the home page covers."""
+        begun, filing = self._begun, self._filing
+        if begun.activity not in (Activity.RUN, Activity.PAGE):
+            return begun
+        if not is_fresh(filing.session) or filing.has_file:
+            return Occupation(Activity.RUN, filing.title)
+        page = self._context.arrangement.page
+        return Occupation(Activity.PAGE, panel_title(page)) if page else begun
+
+    @property
+    def current(self) -> Activity:
+        """The activity that the user sees. The home page counts as a page."""
+        return Activity.PAGE if self.is_at_home else self.occupation.activity
+
+    @property
+    def suspended(self) -> list[Occupation]:
+        """The occupations to which ``resume`` can return, the latest first."""
+        return [suspension.occupation for suspension in reversed(self._suspended.values())]
+
+    def can_resume(self, activity: Activity) -> bool:
+        """Return whether an occupation with this activity is suspended."""
+        return activity in self._suspended
+
+    @property
+    def keeps_secrets(self) -> bool:
+        """Whether the user has left an unfinished test, or other work that gives points."""
+        return any(occupation.keeps_secrets() for occupation in (self._begun, *self.suspended))
+
+    # Begin an activity
+
+    @contextmanager
+    def within(self, occupation: Occupation | None = None) -> Iterator[None]:
+        """Let a block open sessions for an occupation, by default the current one. Suspend any other."""
+        if occupation is not None:
+            if occupation != self._begun:
+                self._suspend()
+            self.adopt(occupation)
+        before, self._is_continuing = self._is_continuing, True
+        try:
+            yield
+        finally:
+            self._is_continuing = before
+
+    def begin(self, occupation: Occupation) -> None:
+        """Begin an occupation on a new cluster. A run that cannot be kept, such as a real cluster, stays open."""
+        can_leave, is_modified = self._filing.keep_silently(), self._filing.is_modified
+        self._suspend()
+        self.adopt(occupation)
+        if can_leave:
+            with self.within():
+                self._controller.open(Session.of_settings(FIRST_CLUSTER))
+            self._controller.show_status(KEPT if is_modified else "")
+
+    def begin_page(self) -> None:
+        """Call this before showing something that needs no run. From the home page, it is a new activity."""
+        if self.is_at_home:
+            self.begin(Occupation(Activity.PAGE))
+
+    def adopt(self, occupation: Occupation) -> None:
+        """Make what the window shows a part of an occupation, which replaces its suspended version."""
+        self._begun = occupation
+        if occupation in self.suspended:
+            self.forget(occupation.activity)
+
+    def _begin_run(self) -> None:
+        if not self._is_continuing:
+            self._suspend()
+
+    # Suspend and resume
+
+    def _suspend(self) -> None:
+        occupation, run = self.occupation, self._filing.own_run
+        parts = *self._parts, self._context.arrangement.suspend, self._controller.suspend
+        resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
+        self._begun = Occupation(Activity.RUN)
+        if occupation.title and (run or occupation.activity is not Activity.RUN):
+            self.forget(occupation.activity)
+            self._suspended[occupation.activity] = _Suspension(occupation, run, resumes[::-1])
+
+    def resume(self, activity: Activity) -> None:
+        """Suspend the current occupation, and return to the suspended one with this activity."""
+
+        def go_back() -> None:
+            suspension = self._suspended.pop(activity)
+            self._suspend()
+            self._begun = suspension.occupation
+            with self.within():
+                if suspension.run is not None:
+                    self._filing.take(suspension.run)
+                elif activity not in LESSON_ACTIVITIES:
+                    self._controller.open(Session.of_settings(FIRST_CLUSTER))
+                for resume in suspension.resumes:
+                    resume()
+            self._context.update_actions()
+
+        if self.can_resume(activity):
+            self._filing.keep_before(go_back)
+
+    def end(self, *activities: Activity) -> None:
+        """If one of these activities is the current one, note that its feature has closed it."""
+        if self._begun.activity in activities:
+            self._begun = Occupation(self._begun.activity)
+
+    def forget(self, *activities: Activity) -> None:
+        """Offer no way back to the suspended occupations with these activities."""
+        for activity in activities:
+            self._suspended.pop(activity, None)
