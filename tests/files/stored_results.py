@@ -1,17 +1,21 @@
-"""The reports, grades and stories of stored files, as JSON values. The rules of ``stored_meaning.py`` apply."""
+"""The reports, grades, stories and diagrams of stored files, as JSON values. The rules of ``stored_meaning.py`` apply."""
 
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from raftviz.core.session.session import Session
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.asked_question import asked_question
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.classes.vote_stories import following_answer
 from tests.files.stored_meaning import _position, _with_all_stops
 
@@ -48,4 +52,34 @@ def idea_stops(slide: Slide, folder: Path) -> list[Any]:
             story.run.restore_cursor(cursor)
             positions.append(_position(story.run))
         found.append([answer, positions, [*story.run.texts], story.outcome])
+    return found
+
+
+def _diagram(session: Session) -> list[Any] | None:
+    """Return the shown diagram's first and last event, its chosen servers, and the entry that it follows."""
+    diagram = diagram_of(session.moment)
+    if diagram is None:
+        return None
+    entry = diagram.entry_until(session.moment)
+    followed = [*diagram.followed, entry and entry.term] if diagram.followed else None
+    return [diagram.first, session.count, sorted(diagram.servers), followed]
+
+
+def slide_diagrams(slide: Slide, folder: Path) -> list[Any]:
+    """Return the diagram at each stop of a slide."""
+    prepared, found = _with_all_stops(slide, folder), []
+    for stop in prepared.stops:
+        prepared.restore(stop)
+        found.append(_diagram(prepared.session))
+    return found
+
+
+def lesson_diagrams(lesson: Lesson) -> dict[str, Any]:
+    """Return the diagrams at the start and at the end of each step."""
+    run, found = LessonRun(lesson), {}
+    for step in lesson.steps:
+        at_start = _diagram(run.session)
+        run.solve(step)
+        found[step.id] = [at_start, _diagram(run.session)]
+        run.next()
     return found
