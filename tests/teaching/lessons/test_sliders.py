@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION, meets_goal
 from raftviz.tools.experiments import studies
+from tests.teaching.lessons.progress.student import after_restart
 from tests.teaching.lessons.slider_lessons import GOAL, LINE, STUDY, lesson_text, plan_text
 
 CRASH = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
@@ -97,6 +98,19 @@ def test_grading_runs_the_students_positions_again(positions, tasks):
 def test_a_resumed_lesson_has_the_students_own_solution():
     run = finished_at((0, 1))
     assert resumed_run(run.lesson, place_of(run)).current.slider_positions == (0, 1)
+
+
+@pytest.mark.parametrize("goal", ["", GOAL], ids=["no goal", "open goal"])
+def test_a_resumed_lesson_has_the_sliders_as_they_were_left(goal):
+    run = LessonRun(read_lesson(lesson_text(STUDY + goal), "rush"))
+    run.current.slider_positions = (2, 0)
+    assert after_restart(run).current.slider_positions == (2, 0)
+
+
+def test_sliders_that_have_moved_after_their_goal_resume_at_the_later_positions():
+    run = finished_at((0, 1))
+    run.current.slider_positions = (2, 0)
+    assert after_restart(run).current.slider_positions == (2, 0)
 
 
 def test_another_sentence_keeps_the_edition():

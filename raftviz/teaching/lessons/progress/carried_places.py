@@ -160,7 +160,9 @@ def _repeat(left: StepProgress, run: LessonRun) -> None:
         answer.by_lesson = step.is_skipped or not former_answer.is_own
         answer.was_warned = former_answer.was_warned
     if not step.is_skipped:
-        answered = (answer.question.id for answer in step.answers.values())
+        step.wrong_tries, step.slider_positions = left.wrong_tries, left.slider_positions
+        tried = (wrong_try.answer for wrong_try in step.wrong_tries)
+        answered = (answer.question.id for answer in (*tried, *step.answers.values()))
         run.progress.carried += (*answered, *step.done_task_ids)
 
 

@@ -4,7 +4,9 @@ If the place cannot be replayed, its step begins again. Without a place, the les
 """
 
 import json
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+import msgspec
 
 from raftviz.teaching.lessons.model.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
@@ -32,11 +34,15 @@ class LessonPlace(NamedTuple):
     """See ``RunProgress.carried``."""
     text: str = ""
     """The text of the lesson, with which the moves can be replayed after a change. Earlier releases omit it."""
+    tried: tuple[tuple[str, float], ...] = ()
+    """Each wrong answer after which its question stayed open: the id of the question, and the answer."""
+    sliders: tuple[tuple[int, int], ...] = ()
+    """For each step whose sliders have moved: its index, and their ``positions_number``."""
 
     @property
     def has_work(self) -> bool:
         """Whether the student has done more than open the lesson."""
-        return bool(self.moves or self.way.actions)
+        return bool(self.moves or self.way.actions or self.tried or self.sliders)
 
     def to_json(self) -> str:
         """Return the place as a JSON list of its fields."""
@@ -46,9 +52,9 @@ class LessonPlace(NamedTuple):
     def from_json(cls, text: str) -> "LessonPlace | None":
         """Return the place that ``to_json`` has converted, or None if the text is damaged."""
         try:
-            step, draw, moves, way, hints, *rest = json.loads(text)
+            step, draw, moves, way, *rest = json.loads(text)
             (way,) = moves_from_json([way])
-            fields: list[Any] = [*map(tuple, rest[:5]), *map(str, rest[5:])]
-            return cls(step, int(draw), moves_from_json(moves), way, int(hints), *fields)
+            place = msgspec.convert([step, draw, (), way, *rest], cls)
+            return place._replace(moves=moves_from_json(moves), way=way)
         except (ValueError, TypeError, OverflowError):
             return None

@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.running.move_log import MoveLog
 from raftviz.teaching.lessons.running.passage_texts import leads_to
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.slider_goals import numbered_positions, positions_number
 
 MAX_WAY_EVENTS = 5_000
 """If more events follow the last move, the lesson resumes at this move. Their replay would be a visible pause."""
@@ -45,6 +46,7 @@ def place_of(run: LessonRun) -> LessonPlace | None:
         log, cursor = MoveLog(last.first_moves, last.student_start), last.student_start
         del steps[number]
     answers = [answer for step in steps.values() for answer in step.answers.values()]
+    tried = (wrong_try.answer for step in steps.values() for wrong_try in step.wrong_tries)
     return LessonPlace(
         current.step.id,
         run.lesson.draw,
@@ -57,6 +59,12 @@ def place_of(run: LessonRun) -> LessonPlace | None:
         warned=tuple(answer.question.id for answer in answers if answer.was_warned),
         carried=run.progress.carried,
         text=decode_text(run.lesson.data, len(run.lesson.data), "lesson"),
+        tried=tuple((answer.question.id, answer.value) for answer in tried),
+        sliders=tuple(
+            (at, positions_number(step.study, step.slider_positions))
+            for at, step in steps.items()
+            if step.study and step.slider_positions
+        ),
     )
 
 
@@ -67,8 +75,10 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
     run, player = LessonRun(lesson), MovePlayer(extends=True)
     run.progress.carried = place.carried
     try:
+        _restore_tries(run, place)
         for move in place.moves:
             _play(run, player, move, place)
+            _restore_tries(run, place)
         number = lesson.ids.steps.index(place.step)
     except (*REPLAY_ERRORS, ValueError):
         former = before_correction(lesson, place.moves)
@@ -85,6 +95,17 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
     run.questions.check_assumptions()
     _show_closing_explanation(run)
     return run
+
+
+def _restore_tries(run: LessonRun, place: LessonPlace) -> None:
+    """Restore the current step's sliders, and the wrong answers to its open question. They are not moves."""
+    step, sliders = run.current, dict(place.sliders)
+    if step.study and run.number in sliders:
+        step.slider_positions = numbered_positions(step.study, sliders[run.number])
+    if (question := step.question) and not step.tried(question):
+        for id_, value in place.tried:
+            if id_ == question.id and question.is_offered(value):
+                run.questions.add_wrong_try(run.questions.judge(question, value))
 
 
 def _show_closing_explanation(run: LessonRun) -> None:

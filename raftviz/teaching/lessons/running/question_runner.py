@@ -55,17 +55,13 @@ class QuestionRunner:
             question.about_bug or any(session.branch.acts(first, session.count))
         ):
             self._blocks.return_to_lesson(f"step {self._progress.number + 1}, question")
-        correct, asked_at = self.correct_answer(question), session.cursor
-        count = session.count + correct.events
-        made = step.answers[step.block_index] = Answer(
-            question, value, correct, session.branch, count, poll=poll, by_lesson=by_lesson
-        )
-        made.asked_us = asked_at.time_us
+        made = step.answers[step.block_index] = self.judge(question, value)
+        made.poll, made.by_lesson = poll, by_lesson
+        correct, asked_at = made.correct, session.cursor
         self._guard.check_answer(self._progress.number, step, made)
         is_mistake = made.is_own and not made.is_right and made.departure is None
         if may_retry and step.allows_retry(question) and is_mistake and correct.value is not None:
-            moves = step.log.plus("answer", asked_at, asked_at, value).moves
-            step.wrong_tries += (WrongTry(step.answers.pop(step.block_index), moves),)
+            self.add_wrong_try(step.answers.pop(step.block_index))
             return None
         if step.case and (solution := step.case.solution):
             made.explained_at = step.position_after(solution.move)
@@ -77,12 +73,24 @@ class QuestionRunner:
         if is_decision:
             step.decided_count = asked_at.count
         if is_decision and correct.events:
-            self._blocks.run_to(count, correct.time_us)
+            self._blocks.run_to(made.count, correct.time_us)
         made.branch, made.branch_count = session.branch, len(session.history.branches)
         step.log = step.log.plus("answer", asked_at, session.cursor, value)
         if is_decision or correct.events == 0:
             self.reveal()
         return made
+
+    def judge(self, question: Question, value: float) -> Answer:
+        """Return an answer to the current question at the displayed time, without storing it."""
+        correct, at = self.correct_answer(question), self._session.cursor
+        count = at.count + correct.events
+        return Answer(question, value, correct, at.branch, count, asked_us=at.time_us)
+
+    def add_wrong_try(self, answer: Answer) -> None:
+        """Store a wrong answer, and leave its question open."""
+        step, at = self._progress.current, self._session.cursor
+        moves = step.log.plus("answer", at, at, answer.value).moves
+        step.wrong_tries += (WrongTry(answer, moves),)
 
     def _actions_after_question(self) -> dict[int, LessonAction]:
         """Return the lesson's actions that directly follow the current question, by their indexes.

@@ -9,6 +9,8 @@ from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
+from raftviz.teaching.lessons.progress.place import LessonPlace
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -106,3 +108,8 @@ class Student:
 
 def results(found: ReplayResult) -> dict[str, bool]:
     return {id_: answer.is_right for id_, answer in found.answers.items()}
+
+
+def after_restart(run: LessonRun) -> LessonRun:
+    """Return the run that the stored text of a run's place leads to."""
+    return resumed_run(run.lesson, LessonPlace.from_json(place_of(run).to_json()))

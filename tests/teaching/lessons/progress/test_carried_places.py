@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.progress.carried_places import find_place, left_st
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_hunts import BUGS
+from tests.teaching.lessons.slider_lessons import STUDY
 
 HEAD = "---\ntitle: A\nservers: 5\nseed: 7\nstart: leader S1 in term 2\n---\n"
 
@@ -124,6 +125,37 @@ def test_a_place_without_its_lesson_is_ignored(student, text):
     ((edition, place),) = student.store.places("own").items()
     student.store.set_place("own", edition, place._replace(text=text))
     assert find_place(student.store, text_of(LONGER)) is None
+
+
+class TestTries:
+    @pytest.fixture
+    def student(self) -> Student:
+        """A student who has moved sliders and tried a wrong answer before the lesson got another step."""
+        retry = question("Faster?").replace("No\n", "No\ntry_again: yes\n")
+        body = f"# Left\n\nA text.\n```{{sliders}} Try.\n{STUDY}```\n{retry}{LAST}"
+        student = Student(text_of(body).parse())
+        student.run.current.slider_positions = (2, 0)
+        student.run.questions.answer(0, may_retry=True)
+        leave(student)
+        resume(student, ADDED + body)
+        return student
+
+    def test_an_unchanged_step_keeps_its_sliders(self, student):
+        assert student.run.current.slider_positions == (2, 0)
+
+    def test_an_unchanged_step_keeps_its_wrong_answer(self, student):
+        step = student.run.current
+        assert step.tried(step.question) == [0]
+
+    def test_a_carried_wrong_answer_is_no_evidence(self, student):
+        assert not student.store.evidence.stored(work_keys(student.run.lesson))
+
+
+@pytest.mark.parametrize("damage", [{"tried": [["and-now", "yes"]]}, {"sliders": [1]}])
+def test_a_damaged_place_is_ignored(student, damage):
+    ((edition, place),) = student.store.places("own").items()
+    student.store.set_place("own", edition, place._replace(**damage))
+    assert not student.store.places("own")
 
 
 def test_a_changed_step_is_found_by_its_former_id(student):

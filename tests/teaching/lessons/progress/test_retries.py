@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.step_progress import Poll
-from tests.teaching.lessons.progress.student import Student
+from tests.teaching.lessons.progress.student import Student, after_restart
 from tests.teaching.lessons.sample_hunts import hunt
 from tests.teaching.lessons.sample_lessons import lesson
 
@@ -68,6 +68,19 @@ def test_only_the_first_answer_counts_also_in_the_replay(values: tuple[float, ..
     (first,) = replay(evidence, lambda _: of).answers.values()
     assert (first.value, first.is_right) == (values[0], is_right)
     assert [*student.store.answers(of.ids).values()] == [is_right]
+
+
+@pytest.mark.parametrize("then", [(), (RIGHT,)], ids=["open", "answered"])
+def test_a_resumed_question_keeps_its_wrong_answers(then: tuple[float, ...]) -> None:
+    run = after(ALSO_WRONG, WRONG, *then, text=STEP + "\n# End\n\nA text.\n").run
+    step = after_restart(after_restart(run)).current
+    assert step.tried(step.step.predictions[0]) == [ALSO_WRONG, WRONG]
+
+
+def test_a_restarted_step_resumes_without_wrong_answers() -> None:
+    run = after(WRONG).run
+    run.reset()
+    assert not after_restart(run).current.wrong_tries
 
 
 def test_a_wrong_repair_does_not_name_the_bug() -> None:

@@ -55,3 +55,10 @@ def crash_leader(lessons: LessonController) -> None:
 
 def earned(lessons: LessonController) -> int:
     return len(lessons.progress.store.evidence.attempts(work_keys(lessons.run.lesson)))
+
+
+def reopen(lessons: LessonController):
+    name = str(lessons.source)
+    lessons.close()
+    lessons.resume(name)
+    return lessons.run

@@ -32,7 +32,7 @@ from tests.teaching.lessons.sample_cases import (
     start_case,
 )
 from tests.teaching.lessons.sample_lessons import lesson_file
-from tests.ui.teaching.lessons.lesson_panel import click, panel, words
+from tests.ui.teaching.lessons.lesson_panel import click, panel, reopen, words
 
 pytestmark = pytest.mark.slow
 
@@ -91,6 +91,13 @@ def test_a_legal_move_is_explained_and_stays_on_the_stage(person):
     assert card(person).selected == 5
     assert card(person).moves.rows[5].text(1).endswith(LEGAL)
     assert "S3 voted for S2, because" in words(panel(person))
+
+
+def test_a_case_resumes_at_the_verdict_on_an_accused_move(person):
+    accuse(person, 5, 0)
+    reopen(person.window.lessons)
+    assert card(person).selected == 5
+    assert card(person).moves.rows[5].text(1).endswith(LEGAL)
 
 
 def test_the_right_move_with_a_wrong_rule_is_told_so(person):

@@ -14,7 +14,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import MARK
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slider_lessons import lesson_text, plan_text
 from tests.ui.teaching.classes.class_window import press
-from tests.ui.teaching.lessons.lesson_panel import earned, panel, words
+from tests.ui.teaching.lessons.lesson_panel import earned, panel, reopen, words
 from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.share.pages import block_of, write_page
 from tests.ui.user import open_window
@@ -81,6 +81,13 @@ def test_show_me_moves_the_sliders_and_earns_nothing(person):
     assert earned(place.lessons) == 0
     place.lessons.steps.reset()
     assert place.sliders.controller.positions == (0, 0)
+
+
+@pytest.mark.long
+def test_a_slider_is_where_the_student_has_left_it(person):
+    type_keys(panel(person), Qt.Key.Key_Right)
+    reopen(person.window.lessons)
+    assert panel(person).sliders.controller.positions == (1, 0)
 
 
 def test_the_timeline_has_a_key(person):

@@ -17,7 +17,7 @@ from raftviz.ui.teaching.lessons.control.controller import (
     LessonController,
 )
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned
+from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, reopen
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -44,13 +44,6 @@ def in_step_2(lessons: LessonController) -> LessonController:
     crash_leader(lessons)
     lessons.steps.next()
     return lessons
-
-
-def reopen(lessons: LessonController):
-    name = str(lessons.source)
-    lessons.close()
-    lessons.resume(name)
-    return lessons.run
 
 
 @pytest.mark.long
