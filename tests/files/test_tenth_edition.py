@@ -42,7 +42,7 @@ REWRITTEN = {
     ("Eve", "reads-with-leases"),
     ("Fay", "snapshots"),
 }
-"""The students and lessons whose half-done steps have another run today, and so begin again."""
+"""The students and lessons whose steps have another run today, and so lose their moves."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Cy", "Dan", "Eve", "Fay"])
 with_plans = pytest.mark.parametrize("plan", ["copied", "linked"])
@@ -163,6 +163,10 @@ class TestProgress:
         number = left_step(progress(work, student), text).number
         assert number is not None
         assert number == text.parse().ids.step_index(stored("places")[student][lesson]["step"])
+
+    def test_a_finished_step_that_was_rewritten_does_not_begin_again(self, work):
+        left = left_step(progress(work, "Eve"), installed("reads-with-read-index"))
+        assert left.following == left.number + 1
 
     @with_places("Eve", "Fay")
     def test_a_half_done_step_keeps_its_moves(self, work, student, lesson):

@@ -2,7 +2,7 @@
 
 The moves have a meaning only for the former text. So this module replays them there, and repeats them step by
 step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
-If the moves do not fit, the student still continues at the same step.
+If the moves do not fit, the student still continues at the same step, or after it if it was finished.
 """
 
 from collections.abc import Iterator
@@ -35,6 +35,8 @@ class LeftStep:
     """The value of ``Lesson.draw`` that hides the same bug as before."""
     has_work: bool
     """False if the student has only opened the lesson."""
+    following: int | None = None
+    """If the student has finished the step in another edition, the index of the step to continue with."""
 
 
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
@@ -64,13 +66,30 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
         return None
     lesson, draw = attrs.evolve(text, draw=place.draw).parse(), place.draw
     number = lesson.ids.step_index(place.step)
-    if lesson.candidates and edition != edition_of(text.data):
-        try:
-            bug = _former_lesson(text, edition, place).hidden_variant
-            draw = draw if bug == lesson.hidden_variant else lesson.candidates.index(bug)
-        except (LessonNotFoundError, ValueError):
-            number = None  # A later step could reveal a bug that the student has not searched for.
-    return LeftStep(number, draw, place.has_work)
+    if edition == edition_of(text.data):
+        return LeftStep(number, draw, place.has_work)
+    try:
+        former = _former_lesson(text, edition, place)
+        if lesson.candidates and former.hidden_variant != lesson.hidden_variant:
+            draw = lesson.candidates.index(former.hidden_variant)
+    except (LessonNotFoundError, ValueError):
+        # In a hunt, a later step could reveal a bug that the student has not searched for.
+        return LeftStep(None if lesson.candidates else number, draw, place.has_work)
+    return LeftStep(number, draw, place.has_work, _following_step(former, place, lesson))
+
+
+def _following_step(former: Lesson, place: LessonPlace, lesson: Lesson) -> int | None:
+    """Return ``LeftStep.following``. Only a replay can tell, because the student may be repeating the lesson."""
+    number, run = lesson.ids.step_index(place.step), None
+    with suppress(*REPLAY_ERRORS):
+        run = resumed_run(former, place)
+    if number is None or run is None or not run.current.is_done:
+        return None
+    finished = {lesson.ids.step_index(step.step.id) for step in run.steps.values() if step.is_done}
+    # A step without work is finished as soon as it opens, so the student may not have read it yet.
+    while number in finished and lesson.steps[number].has_work and number + 1 < len(lesson.steps):
+        number += 1
+    return number
 
 
 def _stored_place(store: ProgressStore, text: LessonText) -> tuple[str, LessonPlace | None]:

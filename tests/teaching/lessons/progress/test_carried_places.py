@@ -163,6 +163,27 @@ def test_a_changed_step_is_found_by_its_former_id(student):
     assert left_step(student.store, text_of(body)).number == 2
 
 
+class TestRewrittenStep:
+    REWRITTEN = text_of(FIRST.replace("S5", "S2") + LEFT.replace("S4", "S1") + LAST)
+
+    @pytest.mark.parametrize("shown", [0, 1])
+    def test_the_student_continues_after_the_finished_steps(self, student, shown):
+        student.crash(4)
+        student.run.go(shown)
+        leave(student)
+        assert left_step(student.store, self.REWRITTEN).following == 2
+
+    def test_a_half_done_repetition_is_not_skipped(self, student):
+        student.store.step_done("own", "left")
+        assert left_step(student.store, self.REWRITTEN).following is None
+
+    @pytest.mark.parametrize("rest", [LEFT, "# Left\n\nA text.\n" + LAST], ids=["last", "text"])
+    def test_the_last_step_or_a_mere_text_is_not_skipped(self, student, rest):
+        student.crash(4)
+        leave(student)
+        assert left_step(student.store, text_of(FIRST + rest)).following == 1
+
+
 def test_a_renamed_lesson_keeps_the_place(student):
     head = HEAD.replace("seed:", "former_names: [own]\nseed:")
     renamed = LessonText(Path("new.md"), (head + LONGER).encode())

@@ -282,14 +282,15 @@ class LessonController(QObject):
                 self.active.is_resumed = at is None
                 self.steps.begin_at(first)
             if left and left.has_work and at in (None, left.number):
-                notices.append(PLACE_IS_GONE if left.number is None else STEP_BEGINS_AGAIN)
+                begins_again = first == left.number and first != left.following
+                notices.append(STEP_BEGINS_AGAIN if begins_again else PLACE_IS_GONE)
         if notices:
             self.active.show_notice(" ".join(notices))
 
     def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
-        """Return the index of the step that the student has left, or else of the first unfinished step."""
+        """Return the index of the step at which the student continues if the moves are lost."""
         if left and left.number is not None:
-            return left.number
+            return left.following or left.number
         if left and lesson.candidates:  # The finished steps can be about another bug.
             return 0
         return self.progress.first_unfinished_step(lesson)

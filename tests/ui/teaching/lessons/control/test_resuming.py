@@ -149,6 +149,12 @@ class TestChangedLesson:
     def test_the_notice_appears_once(self, changed) -> None:
         assert (reopen(changed).number, shown_notice(changed)) == (2, "")
 
+    def test_a_finished_step_stays_finished(self, lessons, path) -> None:
+        crash_leader(lessons)
+        path.write_text(HEAD + CRASH + "```{do}\nheal\n```\n" + PREDICTION, encoding="utf-8")
+        run = reopen(lessons)
+        assert (run.steps[0].is_done, run.number, shown_notice(lessons)) == (True, 1, PLACE_IS_GONE)
+
     def test_a_removed_step_gets_a_notice(self, in_step_2, path) -> None:
         path.write_text(HEAD + CRASH + "# Other\n\nA text.\n", encoding="utf-8")
         assert (reopen(in_step_2).number, shown_notice(in_step_2)) == (1, PLACE_IS_GONE)
