@@ -17,7 +17,7 @@ from raftviz.ui.teaching.lessons.control.controller import (
     LessonController,
 )
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned
+from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, reopen
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -44,13 +44,6 @@ def in_step_2(lessons: LessonController) -> LessonController:
     crash_leader(lessons)
     lessons.steps.next()
     return lessons
-
-
-def reopen(lessons: LessonController):
-    name = str(lessons.source)
-    lessons.close()
-    lessons.resume(name)
-    return lessons.run
 
 
 @pytest.mark.long
@@ -155,6 +148,12 @@ class TestChangedLesson:
 
     def test_the_notice_appears_once(self, changed) -> None:
         assert (reopen(changed).number, shown_notice(changed)) == (2, "")
+
+    def test_a_finished_step_stays_finished(self, lessons, path) -> None:
+        crash_leader(lessons)
+        path.write_text(HEAD + CRASH + "```{do}\nheal\n```\n" + PREDICTION, encoding="utf-8")
+        run = reopen(lessons)
+        assert (run.steps[0].is_done, run.number, shown_notice(lessons)) == (True, 1, PLACE_IS_GONE)
 
     def test_a_removed_step_gets_a_notice(self, in_step_2, path) -> None:
         path.write_text(HEAD + CRASH + "# Other\n\nA text.\n", encoding="utf-8")
