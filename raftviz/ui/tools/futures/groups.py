@@ -69,7 +69,7 @@ class GroupBar:
 
 @attrs.frozen
 class Group:
-    """A row of a section, with one bar for each branch."""
+    """A row of a section, with one bar for each branch. No other row of the section has its title."""
 
     title: str
     bars: tuple[GroupBar, ...]
@@ -97,6 +97,16 @@ def only_differs(checked: Property, summaries: Sequence[Summary], moment: Moment
 def hides_violations(moment: Moment) -> bool:
     """Return whether the violations in futures would reveal a bug that a lesson hides."""
     return moment.history.is_bug_hunt or bool(moment.history.hidden_variants)
+
+
+def violated_properties(summaries: Sequence[Summary], moment: Moment) -> dict[Property, str]:
+    """Return the violated properties that the panel may show, with titles. Numbers replace hidden names."""
+    titles: dict[Property, str] = {}
+    for checked in () if hides_violations(moment) else PROPERTIES:
+        if any(checked.name in summary.violations for summary in summaries):
+            is_named = moment.property_name(checked.title) == checked.title
+            titles[checked] = checked.title if is_named else f"Guarantee {len(titles) + 1}"
+    return titles
 
 
 def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) -> str:
@@ -183,18 +193,12 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Group
             yield _GroupRow(
                 SectionKind.FATE, title, name, [summary.fates[fate] for summary in summaries]
             )
-    for checked in () if hides_violations(moment) else PROPERTIES:
+    for checked, title in violated_properties(summaries, moment).items():
         found = [summary.violations.get(checked.name) for summary in summaries]
-        if any(found):
-            title = moment.property_name(checked.title)
-            if only_differs(checked, summaries, moment):
-                yield _GroupRow(
-                    SectionKind.DIFFERENCES, title, f"{title} differs", found, checked.name
-                )
-            else:
-                yield _GroupRow(
-                    SectionKind.VIOLATIONS, title, f"{title} is violated", found, checked.name
-                )
+        topic, name = SectionKind.VIOLATIONS, f"{title} is violated"
+        if only_differs(checked, summaries, moment):
+            topic, name = SectionKind.DIFFERENCES, f"{title} differs"
+        yield _GroupRow(topic, title, name, found, checked.name)
 
 
 def _leader_rows(

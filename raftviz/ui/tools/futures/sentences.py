@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.reference.option_texts import SWITCHES
 from raftviz.core.sim.actions.types import SetOption
 from raftviz.core.sim.events import Acted
@@ -17,6 +16,7 @@ from raftviz.ui.tools.futures.groups import (
     hides_violations,
     histograms_of,
     only_differs,
+    violated_properties,
 )
 from raftviz.ui.tools.futures.inquiry import Inquiry, Origin
 
@@ -117,10 +117,9 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
     if question.followed:
         shares = [summary.fates[Fate.COMMITTED].share for summary in summaries]
         yield f"commit {followed_words(question.followed, moment)}", shares
-    for checked in () if hides_violations(moment) else PROPERTIES:
+    for checked, title in violated_properties(summaries, moment).items():
         found = [summary.violations.get(checked.name) for summary in summaries]
-        if any(found) and not only_differs(checked, summaries, moment):
-            title = "a guarantee" if moment.secrecy.precedes_terms else checked.title
+        if not only_differs(checked, summaries, moment):
             pairs = zip(found, summaries, strict=True)
             yield (
                 f"violate {title}",

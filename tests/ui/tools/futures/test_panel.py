@@ -10,8 +10,8 @@ from raftviz.core.explain.findings.election_start import leader_at, win_of
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedServer
 from raftviz.core.session.session import Session
-from raftviz.core.sim.history import Recording
-from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION
+from raftviz.core.sim.history import Moment, Recording
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, UNNAMED_PROPERTY, Secrecy
 from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.tools.futures.question import FollowedEntry
@@ -259,6 +259,22 @@ def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> No
         )
         assert title in {violation.property.title for violation in shown}
     assert bars(view, SectionKind.VIOLATIONS)
+
+
+def test_each_violated_property_has_a_row_while_its_name_is_hidden(shared_window) -> None:
+    person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
+    person.session.spoilers.of_lesson = lambda: Secrecy(precedes_terms=True)
+    simulate(view)
+    assert len(bars(view, SectionKind.VIOLATIONS)) == len(view.inquiry.summaries[0].violations) > 1
+
+
+def test_the_answer_hides_the_same_names_as_the_rows(shared_window, monkeypatch) -> None:
+    _, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
+    monkeypatch.setattr(Moment, "property_name", lambda *_: UNNAMED_PROPERTY)
+    simulate(view)
+    title = next(iter(bars(view, SectionKind.VIOLATIONS)))
+    assert title in view.results.answer.text()
+    assert "Safety" not in title
 
 
 def test_a_safe_rule_only_differs_from_raft(shared_window) -> None:
