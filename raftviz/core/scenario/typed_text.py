@@ -80,7 +80,8 @@ def list_item(line: str) -> str:
 
 
 def comma_separated(text: str) -> list[str]:
-    """Return the items of a list of keywords, without the spaces around them."""
+    """Return the items of a list of keywords, without the spaces around them. The list can be in brackets."""
+    text = re.sub(r"^\[([^\[\]]*)\]$", r"\1", text)
     return [item.strip() for item in re.split(f"[{COMMAS}]", text)]
 
 

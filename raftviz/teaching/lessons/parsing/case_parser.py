@@ -17,16 +17,28 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.scenario.typed_text import comma_separated, keyword
 from raftviz.core.sim.actions.types import VariantAction, Whiteboard
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.plain_text import QUOTES
 from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, settings_in
 from raftviz.teaching.lessons.model.blocks import Block, LessonAction
 from raftviz.teaching.lessons.model.cases import CASE_RULES, CaseQuestion, accusation_options
 from raftviz.teaching.lessons.model.passages import is_work
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.question_parser import QuestionParser
+from raftviz.teaching.lessons.parsing.question_parser import QuestionParser, with_hyphens
 
 FEWEST_MOVES, MOST_MOVES = 3, 14
 FEWEST_RULES, MOST_RULES = 4, 6
 
+SECOND_REASON = (
+    "only one line can begin with “because”; write the reason for a move in the move's line"
+)
+
+_REASON = re.compile(r"because\s*[:：]", re.IGNORECASE)
+_BARE_REASON = re.compile(
+    rf'(?P<move>(?:[^#"{QUOTES}]|["{QUOTES}][^"{QUOTES}]*["{QUOTES}])+?)'
+    rf"\s(?P<bracket>\()?{_REASON.pattern}(?P<reason>.+)(?(bracket)\))",
+    re.IGNORECASE,
+)
+"""A move with a reason that has no backticks, and is not part of a quoted command or a comment."""
 _SETTINGS = {"rules", "because", "id", "lesson"}
 _MOVE = re.compile(rf"-\s*{TEXT_AND_SETTINGS}")
 
@@ -35,13 +47,16 @@ def parse_case(
     directive: Directive, draft: ScenarioDraft, servers: int, links: dict[tuple[str, str], int]
 ) -> tuple[LessonAction, CaseQuestion]:
     """Return the action that makes the moves of a case, and the question about them. Raises ScriptError."""
-    parser = QuestionParser(directive, servers, links, _SETTINGS)
-    rules = _rules(directive, *parser.settings.get("rules", ("", -1)))
+    reasons = [at for at, line in enumerate(directive.lines) if _REASON.match(line.strip())]
+    if len(reasons) > 1:
+        raise directive.error(SECOND_REASON, reasons[0])
+    parser = QuestionParser(with_hyphens(directive), servers, links, _SETTINGS)
     if not FEWEST_MOVES <= len(parser.options) <= MOST_MOVES:
         raise directive.error(
             f"“{{case}}” needs {FEWEST_MOVES} to {MOST_MOVES} moves, each in a line such as "
             "“- elect S1 with S2 S3”"
         )
+    rules = _rules(directive, *parser.settings.get("rules", ("", -1)))
     moves = [_move(directive, draft, at, line) for at, line in parser.options]
     question = CaseQuestion(
         directive.line,
@@ -99,7 +114,10 @@ def _move(
     settings = dict(settings_in(found["settings"]))
     if settings.keys() - {"because"}:
         raise directive.error("a move can only end with `because: …`", at)
-    read = read_statements(found["text"], draft, directive.line_at(at))
+    text = found["text"]
+    if not settings and (bare := _BARE_REASON.fullmatch(text)):
+        text, settings["because"] = bare["move"], bare["reason"].strip()
+    read = read_statements(text, draft, directive.line_at(at))
     statement = read[0].statement if len(read) == 1 else None
     if not isinstance(statement, ActionStatement):
         raise directive.error("a move must be one action, such as “copy S1 -> S2”", at)

@@ -56,6 +56,8 @@ _SETTINGS = {
 }  # fmt: skip
 _OPTION = re.compile(rf"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?{TEXT_AND_SETTINGS}")
 _OPTION_START = re.compile(r"-(?:\s|\[|$)")
+_ITEM_NUMBER = re.compile(r"^\s*\(?[0-9]+[.)](?=\s)")
+_ANSWER_SETTING = re.compile(r"answers?\s*[:：]", re.IGNORECASE)
 _KEYS = "|".join(_SETTINGS - {"you", "guess"})  # A continued text can begin with these words.
 _SETTING_START = re.compile(
     rf"\s*(?:{_KEYS})\s*[:：]|\w+\s*[:：]|(?P<bare>{_KEYS})\b",
@@ -85,7 +87,7 @@ def parse_question(
     ``hidden_variant`` is this bug, and ``candidates`` are all bugs that it could be. The function adds
     links and probable mistakes to ``links``. Answers can name the ``ideas``.
     """
-    parser = QuestionParser(directive, servers, links, ideas=ideas)
+    parser = QuestionParser(with_hyphens(directive), servers, links, ideas=ideas)
     if "answers" in parser.settings:
         question = parser.question_about_bug(candidates, hidden_variant)
         return attrs.evolve(question, allows_retry=True)
@@ -109,6 +111,14 @@ def within_us(directive: Directive, settings: Mapping[str, tuple[str, int]]) -> 
     if time_us is None or not 0 < time_us <= MAX_WITHIN_US:
         raise directive.error("expected a duration of at most 60 s, such as 300 ms", at)
     return time_us
+
+
+def with_hyphens(directive: Directive) -> Directive:
+    """Replace the numbers of a list with hyphens. If a question has other answers, its numbers are prose."""
+    items = (list_item(line.strip()) for line in directive.lines)
+    if any(_OPTION_START.match(item) or _ANSWER_SETTING.match(item) for item in items):
+        return directive
+    return attrs.evolve(directive, lines=[_ITEM_NUMBER.sub("-", line) for line in directive.lines])
 
 
 def _joined_lines(directive: Directive) -> list[str]:

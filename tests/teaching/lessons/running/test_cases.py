@@ -5,6 +5,7 @@ import pytest
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.model.cases import WRONG_RULE, Accusation
+from raftviz.teaching.lessons.parsing.case_parser import SECOND_REASON
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.against_raft import repeat_with_raft
@@ -181,12 +182,33 @@ def test_the_check_refuses_a_case_without_a_single_answer(changes, words):
         (case_step((*LATE_RESPONSE, "run 5ms")), "must be one action"),
         (case_step((*LATE_RESPONSE, "whiteboard off")), "stay on"),
         (case_step((*LATE_RESPONSE, "crash S1 `if any_leader`")), "can only end with"),
+        (case_step().replace("\n- ", "\n"), "each in a line such as"),
+        (case_step((*LATE_RESPONSE, "crash S1\n  because: It may.")), SECOND_REASON),
         (case_step() + "```{do}\ncrash S1\n```\n", "no other work"),
     ],
 )
 def test_a_mistake_in_the_file_is_named(step, words):
     with pytest.raises(ScriptError, match=words):
         lesson(step, case_head())
+
+
+def parsed(step: str) -> tuple:
+    _, moves, case, _ = lesson(step, case_head()).steps[0].blocks
+    return moves, case.rules, case.own_reasons, case.because
+
+
+@pytest.mark.parametrize(
+    ("usual", "typed"), [("\n- ", "\n1. "), ("\n- ", "\n  12) "), (RULES, f"[{RULES}]")]
+)
+def test_moves_can_have_numbers_and_rules_can_have_brackets(usual, typed):
+    assert parsed(case_step().replace(usual, typed)) == parsed(case_step())
+
+
+@pytest.mark.parametrize("move", ["crash S1", "request x=1", 'request "a because: b" to S1'])
+@pytest.mark.parametrize("reason", ["because: It may.", "(Because: It may.)"])
+def test_the_reason_for_a_move_needs_no_backticks(move, reason):
+    usual = case_step((*LATE_RESPONSE, f"{move} `because: It may.`"))
+    assert parsed(usual.replace("`because: It may.`", reason)) == parsed(usual)
 
 
 def test_other_words_keep_the_edition():
