@@ -15,6 +15,7 @@ from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
+from raftviz.teaching.lessons.model.cases import CASE_RULES
 from raftviz.teaching.lessons.model.need_words import NEED_WORDS
 from tests.guides.limits import LIMITS, limit_value
 
@@ -36,6 +37,11 @@ HEADINGS = {
     "Properties": "property, meaning",
 }
 """The headings of the tables that ``raftviz actions`` prints."""
+
+
+def rule_id(rule: str) -> str:
+    """Return the id of a rule, in bold if a case accepts it."""
+    return f"**{code(rule)}**" if rule in CASE_RULES else code(rule)
 
 
 def code(text: str) -> str:
@@ -101,7 +107,7 @@ def table(name: str) -> str:
             "Rules": (
                 "chapter, ids",
                 [
-                    (chapter.title, ", ".join(code(rule.id) for rule in chapter.rules))
+                    (chapter.title, ", ".join(rule_id(rule.id) for rule in chapter.rules))
                     for chapter in CHAPTERS
                 ],
             ),
