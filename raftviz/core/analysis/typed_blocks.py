@@ -27,6 +27,8 @@ _KIND = (
 )
 _HEADING = pattern(rf"{_KIND}|(?P<name>{ColumnKind.NAME.value})")
 _LABEL = pattern(rf"(?<![\w\#])(?:{_KIND})(?![\w\#])")
+_CONTENTS = pattern(r"\b(?:(?:log[ _]?)?entr(?:y|ies)|(?:content|action|request)s?)\b")
+"""These labels mean commands only if the log also has indexes and terms."""
 _VARIABLE = pattern(
     rf"\W*(?:(?:{ColumnKind.TERM.value}|{ColumnKind.ROLE.value}|{UNUSED_FIELD})\s*[:=].*|(?:down|crashed)\W*)"
 )
@@ -110,10 +112,24 @@ def _labeled(line: TextPiece) -> _LabeledLine | None:
     return None
 
 
+def _has_commands(labeled: list[tuple[TextPiece, _LabeledLine | None]], at: int) -> bool:
+    """Return whether a line has the commands of a block."""
+    line, found = labeled[at]
+    if label := _CONTENTS.search(line.text):
+        owner = _bare(line.text[: label.start()])
+        for first in range(max(0, at - 2), at):
+            near = labeled[first : first + 3]
+            others = [other for piece, other in near if other and not _CONTENTS.search(piece.text)]
+            is_block = {other.kind for other in others} == {"index", "term"}
+            if is_block and owner in ("", others[0].owner):
+                return True
+    return found is not None and found.kind == "command"
+
+
 def _paired_lines(lines: list[TextPiece], unread: list[TextPiece]) -> list[TextPiece | _LogBlock]:
     """Replace each line of indexes and its line of terms. The result is empty if the text has another form."""
     labeled = [(line, _labeled(line)) for line in lines]
-    commands = [line for line, found in labeled if found and found.kind == "command"]
+    commands = [line for at, line in enumerate(lines) if _has_commands(labeled, at)]
     labeled = [pair for pair in labeled if pair[0] not in commands]
     indexes, terms = (
         {at: found for at, (_, found) in enumerate(labeled) if found and found.kind == kind}
@@ -148,6 +164,10 @@ def _listed_entries(
         header, at = lines[at], at + 1
         headings = cells_in(header, header)
         kinds = [*map(_kind_of_heading, headings)]
+        if kinds.count("index") > 1:
+            kinds = [
+                "" if _CONTENTS.fullmatch(cell) else _kind_of_heading(cell) for cell in headings
+            ]
         has_whole_logs = numbers_in(header.text) or ColumnKind.LOG in map(kind_of_column, headings)
         if (
             has_whole_logs

@@ -47,7 +47,7 @@ _EMPTY_CELL = pattern(r"""([,;|\t])[ "]*\1""")
 _TERM = rf"t?(?P<term>{NUMBER})"
 _ASSIGNMENT = r"(?!t\s*=)[a-z]{1,2}\s?(?:←|<-|:=|[+]?=)\s?-?\w+|no-?op"
 _COMMAND = rf"""(?P<command>{_ASSIGNMENT}|"[^"]*"|'[^']*'|(?:set|put|add|del)\ [^,;|()\[\]]+|(?!t[0-9]|term|i[0-9]|idx|index)[a-z][\w-]*)"""
-COMMAND_WORD = r"command|cmd|operation|op|value|data"
+COMMAND_WORD = r"command|cmd|operation|op|value|data|payload"
 _ANY_COMMAND = r"""(?!t?[0-9]|term|index|idx|leader|follower|candidate|down|crashed|current)
     (?P<command>[a-z"'](?:<-|->|\([^()]*\)|[^,()<>\[\]{}])*)"""
 _TWO_NUMBERS = rf"i?{_TERM}\s*,\s*[it]?(?P<second>{NUMBER})"
