@@ -1,10 +1,12 @@
-"""Find the circumstances of a server without a leader: rising terms, no voters, or its own departure."""
+"""Find the circumstances of elections: rising terms, no voters, a leaving candidate, or a stale leader."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from raftviz.extras.report.conclusions.evidence import CitedLine
 from raftviz.extras.report.conclusions.server_events import EPISODE_US
+
+_LEADER_REQUESTS = ("appendentries", "installsnapshot", "msgapp", "msgheartbeat", "msgsnap")
 
 
 class TermStep(NamedTuple):
@@ -24,6 +26,8 @@ class Circumstances:
         """The servers that know no voters, unless a later line shows voters or a leader."""
         self.leaving_candidates: list[tuple[CitedLine, CitedLine]] = []
         """The lines in which a server begins to leave, each with its next line as a candidate."""
+        self.stale_requests: dict[tuple[int, int], CitedLine] = {}
+        """For each term and its leader, the last line in which a server of a higher term receives its request."""
         self._rising: dict[int, list[TermStep]] = {}
         self._leaving: dict[int, CitedLine] = {}
 
@@ -35,6 +39,10 @@ class Circumstances:
             self._rising.pop(server, None)
         elif term := facts.get("term"):
             self._note_term(TermStep(term, line))
+        sender, sent_term = facts.get("from"), facts.get("message_term", 0)
+        is_stale = sender != server and 0 < sent_term < facts.get("term", 0)
+        if sender and is_stale and facts.get("message") in _LEADER_REQUESTS:
+            self.stale_requests[sent_term, sender] = line
         if event == "no-voters":
             self.without_voters.setdefault(server, line)
         elif has_leader or role == "candidate" or facts.get("members"):

@@ -1,10 +1,11 @@
-"""Write the sentences about rising terms, missing voters, and candidates that are leaving."""
+"""Write the sentences about rising terms, missing voters, leaving candidates, and stale leaders."""
 
 from collections.abc import Iterator
 from itertools import groupby
 
-from raftviz.extras.report.conclusions.evidence import Statement
-from raftviz.extras.report.sentences.wording import Wording, span_text
+from raftviz.core.sim.units import US_PER_MS
+from raftviz.extras.report.conclusions.evidence import Statement, time_between
+from raftviz.extras.report.sentences.wording import Wording, interval_text, span_text
 
 NO_VOTERS = "{} knew no voters{}. This is no fault by itself: an observer or a server that has yet to join starts so."
 
@@ -12,12 +13,19 @@ RISING_TERM = "The term of {} rose from {} to {}{}. raftviz found no leader of t
 
 LEAVING_CANDIDATE = "{} had begun to leave the cluster{} before it became a candidate{}."
 
+STALE_LEADER = (
+    "{} still acted as the leader of term {}, unless its requests were delayed. "
+    "{} already had a higher term when it received one of them{}."
+)
+
+AFTER_ELECTION = " This was {} after {} was known to have won term {}."
+
 _FEWEST_TERMS = 3
 """A server also passes through two terms in a usual election."""
 
 
 def circumstances(words: Wording) -> Iterator[Statement]:
-    """Yield the circumstances that can explain why a server has no leader."""
+    """Yield the circumstances of elections, first those that can explain why a server has no leader."""
     found = words.account.circumstances
     for server, line in found.without_voters.items():
         text = NO_VOTERS.format(words.name(server), words.when("at", line))
@@ -32,6 +40,23 @@ def circumstances(words: Wording) -> Iterator[Statement]:
     # With hidden pre-votes, the term in a line can be only a proposed one.
     if not words.account.log.files[0].pattern.candidate_may_pre_vote:
         yield from _rising_terms(words)
+    yield from _stale_leaders(words)
+
+
+def _stale_leaders(words: Wording) -> Iterator[Statement]:
+    """Yield a statement for each leader whose requests arrived after its term, the newest first."""
+    account, name = words.account, words.name
+    for (term, leader), line in reversed(account.circumstances.stale_requests.items()):
+        text = STALE_LEADER.format(name(leader), term, name(line.server), words.when("at", line))
+        lines = [line]
+        successor = next((led for led in account.leaderships if led.term > term), None)
+        delay = time_between(account.log, successor.first, line) if successor else None
+        if successor and delay and delay.min_us >= US_PER_MS:
+            text += AFTER_ELECTION.format(
+                interval_text(delay), name(successor.leader), successor.term
+            )
+            lines.append(successor.first)
+        yield Statement(text, "concluded", lines, leader)
 
 
 def _rising_terms(words: Wording) -> Iterator[Statement]:
