@@ -150,7 +150,7 @@ def single_node_no_win(granted: frozenset[int], configuration: Configuration) ->
 @replaces(
     "timer_after_vote_request",
     "Figure 2, Followers; §5.2",
-    "Every message resets the election timer",
+    "Refusing a vote resets the election timer",
     PROGRESS,
     safety=False,
     slowdown="how long the cluster has no leader while a server that cannot win requests votes",
@@ -160,8 +160,8 @@ def single_node_no_win(granted: frozenset[int], configuration: Configuration) ->
 def timer_reset_by_anyone(granted: bool) -> Timer:  # noqa: ARG001, FBT001 - same signature as the rule
     """Correct: a server resets its timer if it hears from the leader, votes, or starts an election.
 
-    Mistake: the code resets the timer for every message. So a server resets its timer even if it
-    rejects a vote request.
+    Mistake: the code resets the timer for every vote request, even if the server rejects this
+    request.
 
     Effect: the cluster makes no progress for a long time. A server with an outdated log requests
     votes again and again. Each request resets the timers of the servers that could win an election.
@@ -175,7 +175,7 @@ def timer_reset_by_anyone(granted: bool) -> Timer:  # noqa: ARG001, FBT001 - sam
 @replaces(
     "timer_for_election",
     "§5.2",
-    "A server uses the same election timeout every time",
+    "A server reuses its last timeout when it starts an election",
     PROGRESS,
     safety=False,
     slowdown="how many elections in a row have no winner",
@@ -185,7 +185,7 @@ def timer_reset_by_anyone(granted: bool) -> Timer:  # noqa: ARG001, FBT001 - sam
 def same_timeout_again() -> Timer:
     """Correct: a server chooses a new random timeout for each election.
 
-    Mistake: the code chooses the random timeout only once, when the server starts.
+    Mistake: when a server starts an election, the code restarts its timer with the previous timeout.
 
     Effect: the cluster makes no progress for a long time. If two servers have nearly equal
     timeouts, they start elections at the same time, and neither of them gets a majority. After the
@@ -248,7 +248,7 @@ def vote_despite_leader(server: Server, heard_recently: bool) -> bool:  # noqa: 
 @replaces(
     "keeps_leading",
     "dissertation §6.2",
-    "A leader needs responses from only one follower",
+    "With CheckQuorum, a leader needs responses from only one follower",
     "leader_keeps_a_majority",
     safety=False,
     progress=Liveness.STUCK,

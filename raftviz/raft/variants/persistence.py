@@ -145,7 +145,7 @@ def vote_never_reset(voted_for: int, current_term: int, new_term: int) -> int:  
 @replaces(
     "vote_in_term",
     "§5.2, Figure 2",
-    "A server deletes its vote when it becomes a follower",
+    "A server deletes its vote when it starts to follow a leader",
     "election_safety",
     lesson="a-leader-falls",
 )

@@ -139,7 +139,7 @@ def caller_supplies_term(current_term: int, command: Command) -> int:  # noqa: A
 @replaces(
     "entries_match",
     "§5.3",
-    "A follower does not compare terms before it appends entries",
+    "A follower does not check the term of the previous entry",
     "log_matching",
     lesson="batching-and-pipelining",
 )
@@ -184,7 +184,7 @@ def conflict_term_of_leader(log: Log, index: int, leader_term: int) -> tuple[int
 @replaces(
     "heartbeat_to",
     "§5.2, §5.5",
-    "The leader sends heartbeats to one follower at a time",
+    "Heartbeats stop at the first follower with unconfirmed entries",
     PROGRESS,
     safety=False,
     slowdown="how often the leader changes while one follower does not respond",
@@ -194,10 +194,10 @@ def conflict_term_of_leader(log: Log, index: int, leader_term: int) -> tuple[int
 def heartbeats_one_by_one(leader: Leader, others: tuple[int, ...]) -> tuple[int, ...]:
     """Correct: the leader sends heartbeats to all followers at the same time.
 
-    Mistake: the code sends a message to one follower and waits for the response before it continues
-    with the next follower.
+    Mistake: the code sends heartbeats to the followers in a fixed order. If a follower has not confirmed
+    its entries yet, the code does not continue with the next follower.
 
-    Effect: the cluster makes no progress. If one follower does not respond, the next followers
+    Effect: the cluster makes no progress. If one follower does not confirm entries, the next followers
     receive no heartbeats. They elect a new leader, but the same happens to the new leader.
 
     Safe: the change only delays heartbeats, and Raft tolerates delays. But while the leader waits for a

@@ -10,7 +10,7 @@ import pytest
 from raftviz.raft.log import Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import IDLE
-from raftviz.raft.variants import VARIANTS, with_variant
+from raftviz.raft.variants import VARIANTS, variant_named, with_variant
 from tests.raft.builders import append, entries, leader, server, with_snapshot
 
 FOLLOWER = server(1, (1, 1), commit=2)
@@ -87,3 +87,20 @@ def test_two_bugs_exclude_each_other_only_if_they_change_the_same_rule() -> None
                 with_variant((variant,), other)
         else:
             assert set(with_variant((variant,), other)) == {variant, other}
+
+
+@pytest.mark.parametrize(
+    ("variant", "situation"),
+    [
+        ("timer_reset_by_anyone", "vote"),
+        ("same_timeout_again", "starts an election"),
+        ("one_follower_is_enough", "CheckQuorum"),
+        ("pipeline_unchecked", "previous entry"),
+        ("heartbeats_one_by_one", "unconfirmed entries"),
+        ("vote_reset_in_term", "leader"),
+        ("one_copy_of_own_term", "majority"),
+        ("more_votes_than_refusals", "response"),
+    ],
+)
+def test_a_title_names_the_situation_that_the_mistake_needs(variant: str, situation: str) -> None:
+    assert situation in variant_named(variant).title

@@ -92,7 +92,7 @@ _TIMERS = (
     clause(
         "For each election, a server uses {}.",
         "start-election",
-        slot("a new random timeout", {"the same timeout": "same_timeout_again"}),
+        slot("a new random timeout", {"its previous timeout": "same_timeout_again"}),
     ),
     clause(
         "A vote request resets a server's election timer {}.",
@@ -102,7 +102,10 @@ _TIMERS = (
     clause(
         "A leader sends heartbeats to {}.",
         "heartbeat",
-        slot("all followers at once", {"one follower at a time": "heartbeats_one_by_one"}),
+        slot(
+            "all followers at once",
+            {"each follower up to the first slow one": "heartbeats_one_by_one"},
+        ),
     ),
     clause(
         "With CheckQuorum, a leader steps down unless {} responds.",

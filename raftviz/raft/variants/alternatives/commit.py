@@ -43,7 +43,7 @@ def old_entries_block(log: Log, replicated: int, current_term: int, commit_index
 def one_copy_of_own_term(
     leader: Server, members: Configuration, log: Log, replicated: int, term: int, commit_index: int
 ) -> int:
-    """A leader commits an old entry as soon as one follower stores an entry of the leader's term."""
+    """A leader commits an old entry if a majority stores it and one follower has an entry of the current term."""
     matches = leader.as_leader.match_index
     confirmed = max((matches[other] for other in matches if other != leader.id), default=replicated)
     return max(replicated, commit_index) if log.term_at(confirmed) == term else commit_index

@@ -68,7 +68,7 @@ def responses_are_votes(role: Candidate, has_quorum: bool, configuration: Config
 def more_votes_than_refusals(
     role: Candidate, has_quorum: bool, configuration: Configuration
 ) -> bool:
-    """A candidate wins as soon as it has more votes than refusals."""
+    """After a response, a candidate wins if it has more votes than refusals."""
     return len(role.granted) > len(role.refused)
 
 
