@@ -34,6 +34,7 @@ from raftviz.raft.phrases import members_phrase
 from raftviz.raft.sentences import Phrase, Text, say
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
 from raftviz.system.word_lists import listed
 
 _TOLD_BY_ANSWER = (Kind.VOTE, Kind.REPEATED_VOTE, Kind.WIN, Kind.STEP_DOWN)
@@ -340,6 +341,7 @@ class _StoryTeller:
         if not (receipt := self._receipts.get(number)):
             return
         server, answers = self._responder(receipt), "{me} {answers|answer} “{result}”"
+        options = self._after.history.settings.options
         if receipt.passenger:
             tickets = (other for other in self._receipts.values() if other.passenger)
             own = [ticket for ticket in tickets if self._responder(ticket) == server]
@@ -350,5 +352,7 @@ class _StoryTeller:
                 )
         elif receipt.result == "ok":
             yield _by(server, answers, result="ok")
-        elif receipt.result.isdigit() and self._after.history.settings.options.machine == "seats":
+        elif receipt.result.isdigit() and options.machine == "seats":
             yield _by(server, answers, result=counted(int(receipt.result), "seat"))
+        elif self._is_decisive and receipt.result and options.blank.is_read(receipt.command.text):
+            yield _by(server, answers, result=for_display(receipt.result))
