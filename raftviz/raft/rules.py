@@ -335,6 +335,16 @@ def compaction_index(server: Server, through: int | None) -> int:
     return server.last_applied if through is None else min(through, server.last_applied)
 
 
+def needs_snapshot(last_included_index: int, commit_index: int) -> bool:
+    """Return whether a follower needs a snapshot: it must end after the follower's commit index (§7)."""
+    return last_included_index > commit_index
+
+
+def installed_state(old: Replica, received: Replica) -> Replica:  # noqa: ARG001 - used by a variant
+    """Return a follower's state machine after it installs a snapshot. No old value remains (Figure 13)."""
+    return received
+
+
 def retains_suffix(log: Log, last_included_index: int, last_included_term: int) -> bool:
     """When a follower installs a snapshot, return whether its log keeps the entries after the snapshot.
 
@@ -466,6 +476,8 @@ class Rules:
     log_with_new_leader: Callable[[Server, int], Log] = log_with_new_leader
     last_to_send: Callable[[int, int], int] = last_to_send
     skips_terms: Callable[[bool], bool] = skips_terms
+    needs_snapshot: Callable[[int, int], bool] = needs_snapshot
+    installed_state: Callable[[Replica, Replica], Replica] = installed_state
 
 
 RULES = Rules()

@@ -39,8 +39,7 @@ def handle_install_snapshot(
         answer = InstallSnapshotResponse(term, request.last_included_index, 0, installed=False)
         return Transition(server, because, ((leader, answer),))
     index = request.last_included_index
-    # The server has already committed all entries of this snapshot.
-    if index <= server.commit_index:
+    if not cluster.rules.needs_snapshot(index, server.commit_index):
         if server.leader_id != leader:
             server = server.with_role(Follower(leader))
         return _answer(server, request, why.SNAPSHOT_KNOWN, 0, installed=True)
@@ -84,6 +83,9 @@ def install_snapshot(
     replica = cluster.options.blank.from_text(incoming.text)
     if cluster.rules.retains_suffix(server.log, index, term):
         log = server.log.compact(index)
+        if log.snapshot_term != term:
+            # A bug has kept a conflicting log. Its replaced entries must not count as applied.
+            log = log.without_shared_memory()
     else:
         log = Log((), index, term, request.configuration)
     return replace(
@@ -92,7 +94,7 @@ def install_snapshot(
         log=log,
         commit_index=index,
         last_applied=index,
-        replica=replica,
+        replica=cluster.rules.installed_state(server.replica, replica),
         snapshot=Snapshot(index, term, replica, request.configuration),
     )
 

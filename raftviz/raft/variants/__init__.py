@@ -74,6 +74,9 @@ VARIANTS: dict[str, Variant] = {
         remembering.snapshot_clears_log,
         electing.leader_ignores_higher_term,
         electing.leader_stays_in_higher_term,
+        remembering.snapshot_merged,
+        remembering.old_snapshot_installed,
+        remembering.snapshot_keeps_conflict,
     )
 }
 """All typical bugs that a user can enable, by name."""

@@ -3,6 +3,7 @@
 from raftviz.raft.log import Log
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, Persistent, Server
+from raftviz.raft.state_machine import Replica
 from raftviz.raft.variants.variant import Liveness, replaces
 
 
@@ -198,3 +199,57 @@ def snapshot_clears_log(log: Log, last_included_index: int, last_included_term: 
     committed entry is not on a majority, and a server without it can win an election.
     """
     return False
+
+
+@replaces(
+    "installed_state",
+    "Figure 13, §7",
+    "A follower merges a snapshot into its old state",
+    "applied_in_order",
+)
+def snapshot_merged(old: Replica, received: Replica) -> Replica:
+    """Correct: when a follower installs a snapshot, the snapshot replaces its whole state machine.
+
+    Mistake: the code copies the values of the snapshot into the state machine without clearing it first.
+    If no command deletes a key, this makes no difference.
+
+    Effect: the property "Applied In Order" is violated. The follower keeps a key that the other servers
+    have deleted. If it becomes the leader, clients read the deleted value.
+    """
+    values = {**old.values, **received.values}
+    return Replica(received.machine.with_values(values), received.sessions)
+
+
+@replaces(
+    "needs_snapshot",
+    "Figure 13, §7",
+    "A follower installs an outdated snapshot",
+    "monotonic_commit_index",
+)
+def old_snapshot_installed(last_included_index: int, commit_index: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Correct: a follower ignores a snapshot if it has already committed all entries of this snapshot.
+
+    Mistake: the code installs every snapshot of the leader, although the network can delay a snapshot.
+
+    Effect: Monotonic Commit Index is violated. The follower returns to an earlier state. If it has a newer
+    snapshot of its own, it also loses committed entries. Then a server without them can win an election.
+    """
+    return True
+
+
+@replaces(
+    "retains_suffix",
+    "Figure 13, §7",
+    "A follower keeps conflicting entries after a snapshot",
+    "correct_snapshots",
+)
+def snapshot_keeps_conflict(log: Log, last_included_index: int, last_included_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Correct: if a follower's log conflicts with the last entry of a snapshot, it deletes its whole log.
+
+    Mistake: the code checks only that the log has an entry at this index, and does not compare the terms.
+    So the log keeps the wrong term for this index, and all later entries.
+
+    Effect: Correct Snapshots is violated. The follower rejects the entries that follow the snapshot. If it
+    later becomes the leader, it sends the wrong term. Then another server can commit the conflicting entry.
+    """
+    return log.term_at(last_included_index) is not None

@@ -51,7 +51,9 @@ PROPERTY_NAMES = (ANY_PROPERTY, *(raft_property.name for raft_property in PROPER
 _PROPERTY_ALIASES = {"panic": NO_PANIC.name}
 """Short names in ``Variant.violates``, each with the full name of the property."""
 
-SNAPSHOT_RULES = frozenset({"compaction_index", "retains_suffix", "prev_log_term"})
+SNAPSHOT_RULES = frozenset(
+    {"compaction_index", "retains_suffix", "needs_snapshot", "installed_state", "prev_log_term"}
+)
 """The rules that matter only if servers take snapshots."""
 
 _FORMER_PROPERTY_NAMES = {

@@ -48,6 +48,9 @@ KNOWN_SEEDS = {
     "direct_switch": 1,
     "leader_ignores_higher_term": 10,
     "leader_stays_in_higher_term": 2,
+    "snapshot_merged": 11,
+    "old_snapshot_installed": 15,
+    "snapshot_keeps_conflict": 2,
 }
 """The first seed that finds a bug, if this is not 0. If it no longer does, the test is only slower."""
 

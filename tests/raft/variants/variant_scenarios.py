@@ -262,5 +262,15 @@ VIOLATIONS = {
     "snapshot_clears_log": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\n"
     "request x=2 to S1\ncopy S1 -> S2 but hold response\ncopy S1 -> S3 up to 1\ncompact S1\n"
     "copy S1 -> S2 but lose response\nrelease AppendEntriesResponse S2 -> S1\nelect S3 with S2",
+    # S3 misses the deletion of x, and then receives a snapshot without x.
+    "snapshot_merged": LED + "request x=1\nrun 200ms\npartition S3\nrequest del x\nrun 60ms\n"
+    "compact S1\nheal\nrun 100ms",
+    # A snapshot of entry 1 arrives after S3 has committed entry 2.
+    "old_snapshot_installed": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
+    "copy S1 -> S2\ncompact S1\ncopy S1 -> S3 but hold request\nrequest x=2 to S1\ncopy S1 -> S3\n"
+    "copy S1 -> S3\nrelease InstallSnapshot S1 -> S3",
+    # S1 has two entries of term 1, and receives a snapshot whose entry 1 has term 2.
+    "snapshot_keeps_conflict": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
+    "request x=2 to S1\nelect S2 with S3\nrequest x=3 to S2\ncopy S2 -> S3\ncompact S2\ncopy S2 -> S1",
 }
 """Scenarios for the variants that violate a property and have no script."""

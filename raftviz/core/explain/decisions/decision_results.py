@@ -84,6 +84,7 @@ _RESULTS = (
     ("stores this part", _NO_CHECK, why.STORE_CHUNK),
     ("sends the next part", _NO_CHECK, why.NEXT_CHUNK),
     ("installs the snapshot", _by("retains_suffix"), why.INSTALL, why.INSTALL_AND_DELETE),
+    ("ignores the snapshot", _unless("needs_snapshot"), why.SNAPSHOT_KNOWN),
     ("keeps the members", _unless("may_change_members"), extensions.CHANGE_TOO_EARLY),
     ("hands over to {other}", _if("may_take_over"), extensions.ASK_SUCCESSOR),
     ("answers the read", _if("confirmed_round", "read_is_ready"), extensions.ANSWER_READS),

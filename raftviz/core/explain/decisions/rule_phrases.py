@@ -363,6 +363,15 @@ class RulePhrases:
     def compaction_index(self, result: int, server: Server, through: int | None) -> StepPhrase:
         return StepPhrase(f"has applied #{server.last_applied}: snapshot up to #{result}")
 
+    def needs_snapshot(self, result: bool, index: int, commit_index: int) -> StepPhrase:
+        text = f"snapshot up to #{index}, has committed {_up_to(commit_index)}"
+        return StepPhrase(text, result, is_detail=index > commit_index)
+
+    def installed_state(self, result: Replica, old: Replica, received: Replica) -> StepPhrase:
+        if result == received:
+            return _detail("replaces its state machine")
+        return StepPhrase("keeps values that the snapshot lacks")
+
     def retains_suffix(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
         text = f"{'has' if log.term_at(index) == term else 'lacks'} #{index} of term {term}"
         if not len(log):

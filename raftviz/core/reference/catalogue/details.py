@@ -133,9 +133,22 @@ _SNAPSHOTS = (
     clause(
         "A follower that installs a snapshot {}.",
         "install",
-        slot("keeps matching later entries", {"always clears its log": "snapshot_clears_log"}),
+        slot("keeps matching later entries", {
+            "always clears its log": "snapshot_clears_log",
+            "also keeps conflicting entries": "snapshot_keeps_conflict",
+        }),
     ),
-)
+    clause(
+        "A snapshot from the leader {} the follower's state machine.",
+        "install",
+        slot("replaces", {"is merged into": "snapshot_merged"}),
+    ),
+    clause(
+        "If a follower has committed all entries of a snapshot, it {} the snapshot.",
+        "snapshot-known",
+        slot("ignores", {"still installs": "old_snapshot_installed"}),
+    ),
+)  # fmt: skip
 
 _CLIENTS = (
     clause(

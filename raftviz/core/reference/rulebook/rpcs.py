@@ -126,7 +126,7 @@ INSTALL_SNAPSHOT = Chapter(
             "When the last part of a newer snapshot has arrived, it replaces the follower's state machine and all "
             "its log entries up to the index last_included_index. The follower keeps later entries only if "
             "its own entry with this index has the same term as in the snapshot.",
-            (install_snapshot, rules.retains_suffix),
+            (install_snapshot, rules.retains_suffix, rules.installed_state),
             section="Figure 13",
         ),
         Rule(
@@ -134,7 +134,7 @@ INSTALL_SNAPSHOT = Chapter(
             "If a follower has already committed all entries that a snapshot replaces, it does not need the "
             "snapshot. It only confirms that it has these entries. In the paper, it also deletes them from its "
             "log.",
-            (handle_install_snapshot,),
+            (handle_install_snapshot, rules.needs_snapshot),
         ),
     ),
 )

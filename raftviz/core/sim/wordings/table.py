@@ -183,6 +183,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     # Disks and clients
     why.ALREADY_DURABLE: (Rewording(by_own(*_DISK_RULES), "{me} finished a write to its disk."),),
     why.COMPACT: (Rewording(only_secret, "{me} replaced {up_to} with a snapshot."),),
+    why.INSTALL: (Rewording(by_own("needs_snapshot"), why.INSTALL_AND_DELETE.fact),),
     faults.PARTITION: (
         Rewording(by_any("replicated_index", "leader_commit_index"), "The network is partitioned."),
     ),

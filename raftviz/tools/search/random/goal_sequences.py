@@ -154,6 +154,31 @@ def _send_short_snapshot(rng: RandomSource, world: World) -> Move:
     return (round_us, *copies, round_us, *snapshot, *crash, round_us, *election, round_us)
 
 
+def _miss_deletion(rng: RandomSource, world: World) -> Move:
+    """Let a follower miss the deletion of a key, and then receive a snapshot without this key."""
+    servers = _leader_first(rng, world)
+    if len(servers) < 3:
+        return ()
+    (leader, follower, *_), wait_us = servers, 2 * _round_us(world)
+    heartbeat: Move = acts.Timeout(leader), wait_us
+    stored: Move = acts.Request("x=1", leader), wait_us, *heartbeat
+    missed: Move = acts.Partition(((follower,),)), acts.Request("del x", leader), wait_us
+    return (*stored, *missed, acts.Compact(leader), acts.Heal(), *heartbeat)
+
+
+def _late_snapshot(rng: RandomSource, world: World) -> Move:
+    """Hold a snapshot back until the follower has caught up and committed another entry."""
+    servers = _leader_first(rng, world)
+    if len(servers) < 3:
+        return ()
+    (leader, follower, *_), wait_us = servers, 2 * _round_us(world)
+    first, second = _requests(rng, world, leader, 2)
+    snapshot = acts.MessageSelector("InstallSnapshot", leader, follower)
+    missed: Move = acts.Partition(((follower,),)), first, wait_us, acts.Compact(leader)
+    held = acts.Timeout(leader), acts.Heal(), acts.Timeout(leader), acts.Hold(snapshot)
+    return (*missed, *held, second, *(acts.Timeout(leader), wait_us) * 2, acts.Release(snapshot))
+
+
 _MEMBERS = ExtensionRun((_change_members, _change_members, _remove_isolated_leader), {})
 _READS = {"reads": "index"}
 
@@ -176,6 +201,8 @@ _BY_RULE: Mapping[str, ExtensionRun] = {
 
 _RARELY_NEEDED: Mapping[str, ExtensionRun] = {
     "first_write": ExtensionRun((_crash_while_stepping_down,), {"no_op": False}),
+    "installed_state": ExtensionRun((_miss_deletion,), {"machine": "map"}),
+    "needs_snapshot": ExtensionRun((_late_snapshot,), {"chunk": 100_000}),
     "retains_suffix": ExtensionRun(
         (_send_short_snapshot,), {"pipeline": 4, "batch": 1, "chunk": 100_000}
     ),

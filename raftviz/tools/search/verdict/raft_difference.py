@@ -161,6 +161,20 @@ class _ServerComparison:
         elif extra and not self._follows_false_winner:
             yield self._in_raft(f"does not append {distinct_entries_words(extra)}")
 
+    def snapshot(self) -> Iterator[RaftDifference]:
+        old, own, raft = self.old, self.own, self.raft
+        if own.snapshot is old.snapshot:
+            return
+        if own.commit_index < old.commit_index <= raft.commit_index:
+            yield self._in_raft("ignores this outdated snapshot")
+        elif own.snapshot == raft.snapshot:
+            if own.log.snapshot_term != raft.log.snapshot_term:
+                kept = f"{self.name} kept a conflicting log, with the wrong term for entry {own.log.snapshot_index}."
+                yield self._in_raft("deletes its conflicting log", kept)
+            for key, value in own.replica.values.items():
+                if key in old.replica.values and key not in raft.replica.values:
+                    yield self._in_raft(f"does not keep {key}={value}")
+
     def commit(self) -> Iterator[RaftDifference]:
         own, raft = self.own, self.raft
         if late := raft.log.slice_with_compacted(own.commit_index + 1, raft.commit_index):
@@ -209,6 +223,7 @@ class _ServerComparison:
 _ASPECTS = (
     _ServerComparison.status,
     _ServerComparison.vote,
+    _ServerComparison.snapshot,
     _ServerComparison.log,
     _ServerComparison.role,
     _ServerComparison.commit,

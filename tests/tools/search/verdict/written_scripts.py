@@ -12,7 +12,8 @@ def script_of(text: str, *, is_timed: bool = False) -> StoryScript:
     """Return the script for a text whose first line has the number of servers and further settings."""
     cluster, *moves = (line.strip() for line in text.strip().splitlines())
     no_op = "" if is_timed or "no_op" in cluster else "no_op=off"
-    settings = parse_scenario(f"raft 1\ncluster {cluster} machine=seats {no_op}").settings
+    machine = "" if "machine" in cluster else "machine=seats"
+    settings = parse_scenario(f"raft 1\ncluster {cluster} {machine} {no_op}").settings
     return StoryScript(settings, tuple(moves), is_timed)
 
 
@@ -138,6 +139,45 @@ _ON_THE_WHITEBOARD = {
         elect S3 with S2
         request book Eve to S3
         copy S3 -> S2""",
+    "snapshot_keeps_conflict": """5
+        elect S1 with S2 S3
+        request book Ann to S1
+        copy S1 -> S2
+        request book Cy to S1
+        elect S3 with S4 S5
+        request book Bob to S3
+        copy S3 -> S4 S5
+        compact S3
+        copy S3 -> S1
+        elect S4 with S1 S5
+        request book Eve to S4
+        copy S4 -> S1
+        elect S1 with S2 S5
+        copy S1 -> S2""",
+    "snapshot_merged": """3 machine=map
+        elect S1 with S2
+        request x=1 to S1
+        copy S1 -> S2
+        copy S1 -> S3
+        request del x to S1
+        copy S1 -> S2
+        compact S1
+        copy S1 -> S3
+        elect S3 with S2
+        request get x to S3
+        copy S3 -> S2""",
+    "old_snapshot_installed": f"""3
+        {_ANN_HAS_A_TICKET}
+        compact S1
+        copy S1 -> S3 but hold request
+        request book Bob to S1
+        copy S1 -> S3
+        copy S1 -> S3
+        compact S3
+        release InstallSnapshot S1 -> S3
+        elect S2 with S3
+        request book Eve to S2
+        copy S2 -> S3""",
     "direct_switch": f"""5 members=3
         {_ANN_HAS_A_TICKET}
         members S1 S4 S5
