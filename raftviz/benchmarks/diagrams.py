@@ -21,12 +21,12 @@ from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application
-from raftviz.ui.stage.diagram.causes import event_scopes, fitting_sheet
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.layout import lay_out
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.events.causes import event_scope
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
 _STAGE_SIZE, _COLUMN_WIDTH = (850, 615), 280
@@ -84,8 +84,9 @@ def _measure_why(events: int, sizes: DiagramSizes) -> Figures:
 
 def _explain(causality: CausalityIndex, end: Moment, sizes: DiagramSizes) -> object:
     page = build_page(causality, end, PickedEvent(end.count - 1))
-    sheet = fitting_sheet(event_scopes(causality, end), _COLUMN_WIDTH, sizes)
-    assert sheet is not None
+    scope = event_scope(causality, end)
+    assert scope is not None
+    sheet = lay_out([DiagramDraft(scope)], _COLUMN_WIDTH, 0, sizes)
     return page, [*sheet_drawing(sheet, LIGHT)]
 
 

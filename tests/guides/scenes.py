@@ -36,7 +36,7 @@ from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.ending_diagrams import LEAST_MOVES
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule

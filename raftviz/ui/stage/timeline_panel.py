@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 if TYPE_CHECKING:
-    from raftviz.ui.stage.diagram.moves_view import MovesView
+    from raftviz.ui.stage.diagram.widgets.moves_view import MovesView
 
 
 class TimelinePanel(QStackedWidget):
@@ -39,7 +39,7 @@ class TimelinePanel(QStackedWidget):
         if not session.is_on_whiteboard:
             self._show_page(self._chart)
         elif self.isVisible():
-            from raftviz.ui.stage.diagram.moves_view import MovesView  # noqa: PLC0415 - slow import
+            from raftviz.ui.stage.diagram.widgets.moves_view import MovesView  # noqa: PLC0415 - slow import
 
             if self.moves is None:
                 self.moves = MovesView(self._theme)

@@ -36,7 +36,7 @@ from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.slide_outline import SlideOutline
 
 if TYPE_CHECKING:
-    from raftviz.ui.stage.diagram.staged_view import StagedDiagramView
+    from raftviz.ui.stage.diagram.widgets.staged_view import StagedDiagramView
 
 
 class Stage(QWidget):
@@ -209,7 +209,7 @@ class Stage(QWidget):
     def _show_diagram(self) -> None:
         is_shown = self.shows_diagram
         if is_shown and self.diagram is None:
-            from raftviz.ui.stage.diagram.staged_view import StagedDiagramView  # noqa: PLC0415 - slow to import
+            from raftviz.ui.stage.diagram.widgets.staged_view import StagedDiagramView  # noqa: PLC0415 - slow to import
 
             self.diagram = StagedDiagramView(self._theme)
             self.diagram.setParent(self)

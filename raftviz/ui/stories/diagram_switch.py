@@ -11,8 +11,8 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
 
 _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange

@@ -13,8 +13,8 @@ from raftviz.raft.variants import variant_named
 from raftviz.teaching.lessons.running.against_raft import same_stops_with_raft
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.search.verdict.model import StoryMove
-from raftviz.ui.stage.diagram.comparison import compared
-from raftviz.ui.stage.diagram.model import DiagramScope
+from raftviz.ui.stage.diagram.events.comparison import compared
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stories.session import ContinuationSession
 
 YOU_DECIDE = "you decide"

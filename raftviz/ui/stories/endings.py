@@ -12,7 +12,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
 from raftviz.ui.stage.logs.series import LogsSeries
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.widget import Stage

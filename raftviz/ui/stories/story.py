@@ -4,7 +4,7 @@ import attrs
 
 from raftviz.raft.sentences import Phrase, Text, paragraph
 from raftviz.system.wide_text import SENTENCE_END
-from raftviz.ui.stage.diagram.model import DiagramScope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stories.session import ContinuationSession
 

@@ -5,7 +5,7 @@ import re
 import attrs
 import pytest
 
-from raftviz.ui.stage.diagram.selection import DiagramDraft, select
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
 from tests.course import shipped_lessons

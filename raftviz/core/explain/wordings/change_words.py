@@ -171,6 +171,7 @@ LABELS = {
     Kind.STEP_DOWN: "steps down",
     Kind.COPY: "appends",
     Kind.REJECTION: "rejects",
+    Kind.REDIRECT: "not the leader",
     Kind.DELETION: "deletes",
     Kind.COMMIT: "commits #{index}",
     Kind.KNOWN_COMMIT: "marks #{index} committed",
@@ -185,19 +186,22 @@ LABELS = {
 
 IGNORED_LABEL, INTERRUPTED_LABEL = "ignored", "crashes mid-write"
 
-LABELS_WITH_TERMS = {
-    **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),
-    Kind.VOTE: "votes[ in <term> {term}]",
-    Kind.ELECTION: "own vote",
-}
-"""The words in a diagram that follows an entry. Its fate depends on the terms of copies and votes."""
+APPOINTED_LABEL = "leads[ <term> {term}]"
 
 LABELS_OF_DECISIONS = {
     why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
     why.IGNORE_REJECTION: IGNORED_LABEL,
-    extensions.IGNORE_VOTE_REQUEST: IGNORED_LABEL,
+    extensions.IGNORE_VOTE_REQUEST: "ignored: has a leader",
     extensions.IGNORE_REMOVED: IGNORED_LABEL,
     why.HOLD_COMMIT: "no commit",
+    extensions.LOSE_QUORUM: "steps down: hears no majority",
+    extensions.LEAVE_CLUSTER: "steps down: no member",
+    extensions.ANSWER_READS: "",
+    extensions.READ_WITH_LEASE: "has a lease",
+    extensions.READ_LOCALLY: "reads locally",
+    extensions.START_TRANSFER: "hands over",
+    extensions.TRANSFER_FAILED: "handover fails",
+    extensions.CHANGE_TOO_EARLY: "refuses the change",
 }
 
 MISSING_LABELS = {
@@ -215,7 +219,7 @@ MISSING_LABELS = {
 }
 """The words for a change that happens only in the other one of two diagrams."""
 
-COPIES_LABEL, UNSAVED_LABEL = "copies", "not saved"
+UNSAVED_LABEL = "not saved"
 
 OF_DECISIONS = {
     why.FOLLOW_LEADER: Wording("{me} recognized {other} as the <leader>"),

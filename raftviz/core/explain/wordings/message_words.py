@@ -52,6 +52,8 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     changes: MemberChanges = ()
     long_label: str = ""
     """What the token says instead of ``label`` on a ring with enough room."""
+    reason: str = ""
+    """Why the sender says no, if this is known and no secret."""
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -65,28 +67,28 @@ _HEARD = MessageWords("got the heartbeat", "ok", is_routine=True)
 _NO, _REJECTS = MessageWords("no", "no"), MessageWords("no", "rejects")
 
 _REFUSALS_BY_TERM = {
-    why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
-    why.REJECT_STALE_LEADER: "no: your term is old\nI am in term {term}",
-    extensions.REFUSE_PRE_VOTE_TERM: "no: I am in term {my_term}",
+    why.REFUSE_VOTE_STALE_TERM: "I am in term {term}",
+    why.REJECT_STALE_LEADER: "your term is old\nI am in term {term}",
+    extensions.REFUSE_PRE_VOTE_TERM: "I am in term {my_term}",
 }
 
 _REFUSALS = _REFUSALS_BY_TERM | {
-    why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
-    why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
-    why.REJECT_SECOND_LEADER: "no: I am the leader",
-    why.REJECT_MISSING: "no: I lack #{index}",
-    why.REJECT_MISMATCH: "no: my #{index} differs",
-    why.REJECT_COMMITTED: "no: #{index} is committed",
-    extensions.REFUSE_PRE_VOTE_LEADER: "no: we have a leader",
-    extensions.REFUSE_PRE_VOTE_LOG: "no: my log is newer",
-    why.REFUSE_VOTE_GOOD_LOG: "no: I reject your log",
-    extensions.REFUSE_PRE_VOTE_GOOD_LOG: "no: I reject your log",
+    why.REFUSE_VOTE_ALREADY_VOTED: "voted for {voted_for}",
+    why.REFUSE_VOTE_LOG_BEHIND: "my log is newer",
+    why.REJECT_SECOND_LEADER: "I am the leader",
+    why.REJECT_MISSING: "I lack #{index}",
+    why.REJECT_MISMATCH: "my #{index} differs",
+    why.REJECT_COMMITTED: "#{index} is committed",
+    extensions.REFUSE_PRE_VOTE_LEADER: "we have a leader",
+    extensions.REFUSE_PRE_VOTE_LOG: "my log is newer",
+    why.REFUSE_VOTE_GOOD_LOG: "I reject your log",
+    extensions.REFUSE_PRE_VOTE_GOOD_LOG: "I reject your log",
 }
 
 _DOUBTED_REFUSALS = _REFUSALS | {
     why.REFUSE_VOTE_LOG_BEHIND: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
     extensions.REFUSE_PRE_VOTE_LOG: _REFUSALS[why.REFUSE_VOTE_GOOD_LOG],
-    why.REJECT_MISMATCH: "no: my #{index} does not fit",
+    why.REJECT_MISMATCH: "my #{index} does not fit",
 }
 """The words for the reasons that a changed rule could make false."""
 
@@ -292,7 +294,7 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
                 break
             words = by_term if because.reason in _REFUSALS_BY_TERM else plain
             label = plain.label if "term" in flight.unknown else words.label
-            return replace(words, text=text, label=label, values=tuple(more))
+            return replace(words, text=f"no: {text}", reason=text, label=label, values=tuple(more))
     return by_term if decision and _answers_stale_term(moment, flight) else plain
 
 
@@ -337,7 +339,7 @@ def _client_words(moment: Moment, flight: Flight) -> MessageWords:
         return MessageWords(text, _short(command_words(command)))
     assert isinstance(message, raft.ClientResponse)
     is_error = message.result in (INVALID_COMMAND, SESSION_EXPIRED)
-    command = _command_of(moment, flight, message.serial)
+    command = answered_command(moment, flight, message.serial)
     if is_error or _is_read(moment, command):
         return MessageWords(text, text, is_uncertain=is_error)
     result = result_words(command, message.result) if passenger_of(command) else message.result
@@ -359,14 +361,14 @@ def _client_text(moment: Moment, flight: Flight) -> str:
         # Other commands, such as “get x” and “delete x”, begin with a verb of their own.
         return f"write {words}" if "=" in words else words
     assert isinstance(message, raft.ClientResponse)
-    return _result_text(moment, _command_of(moment, flight, message.serial), message.result)
+    return _result_text(moment, answered_command(moment, flight, message.serial), message.result)
 
 
 def _is_read(moment: Moment, command: str) -> bool:
     return bool(command) and moment.history.settings.options.blank.is_read(command)
 
 
-def _command_of(moment: Moment, response: Flight, serial: int) -> str:
+def answered_command(moment: Moment, response: Flight, serial: int) -> str:
     """Return the command that a response answers, or "" if a recording does not contain it."""
 
     def client_at(count: int) -> Client | None:

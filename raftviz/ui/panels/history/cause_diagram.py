@@ -1,6 +1,5 @@
 """The diagram above an explanation, and a dialog that shows it with more room."""
 
-from collections.abc import Sequence
 from math import ceil
 
 from PySide6.QtCore import Qt, Signal
@@ -11,12 +10,11 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
-from raftviz.ui.stage.diagram.causes import fitting_sheet
-from raftviz.ui.stage.diagram.hits import DiagramTarget
-from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
-from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 
 _DIALOG_WIDTH, _LARGE_HEIGHT = 980, 420
 
@@ -25,30 +23,29 @@ _REASON_HEIGHT = 7
 
 
 class CauseDiagram(DiagramView):
-    """Shows the fullest of several ``choices`` that fits into the side column."""
+    """Shows as much of the end of its ``scope`` as fits into the side column."""
 
     height_changed = Signal()
 
     def __init__(self) -> None:
         super().__init__(LIGHT)
-        self.choices: list[DiagramScope] = []
+        self.scope: DiagramScope | None = None
         self._fitted_for: object = None
         self._fitted: DiagramSheet | None = None
 
-    def offer(self, scopes: Sequence[DiagramScope]) -> None:
-        """Set the scopes to choose from, the fullest first."""
-        if [*scopes] != self.choices:
-            self.choices, self._fitted_for = [*scopes], None
+    def offer(self, scope: DiagramScope | None) -> None:
+        """Set what to show."""
+        if scope != self.scope:
+            self.scope, self._fitted_for = scope, None
+            self.show_scopes([scope] if scope else [])
 
     def fit(self, width: int) -> int:
         """Take this width, and return the resulting height. It is 0 if there is nothing to show."""
-        width, sizes = max(0, width), super()._sizes
+        width, sizes = max(0, width), self._sizes
         if (width, sizes) != self._fitted_for:
             self._fitted_for = width, sizes
-            self._fitted = fitting_sheet(self.choices, width, sizes)
-            panels = self._fitted.panels if self._fitted else ()
-            self.show_scopes([panel.places.diagram.scope for panel in panels])
-            self.setVisible(bool(panels))
+            self._fitted = lay_out(self._drafts, width, 0, sizes) if self._drafts else None
+            self.setVisible(bool(self._fitted and self._fitted.panels))
         reason = _REASON_HEIGHT * self._sizes.font if self._selected_key else 0
         self.resize(width, ceil(self._row_top) + reason)
         return self.height()
@@ -56,10 +53,6 @@ class CauseDiagram(DiagramView):
     @property
     def _row_top(self) -> float:
         return self._fitted.height if self._fitted else 0
-
-    @property
-    def _sizes(self) -> DiagramSizes:
-        return self._fitted.sizes if self._fitted else super()._sizes
 
     def _lay_out(self) -> None:
         self._sheet = self._fitted
@@ -82,7 +75,7 @@ class CauseDiagram(DiagramView):
         dialog.setObjectName("causes")
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         view = DiagramView(self._theme)
-        view.show_scopes(self.choices[:1])
+        view.show_scopes([draft.scope for draft in self._drafts])
         view.setMinimumHeight(round(_LARGE_HEIGHT * word_scale()))
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
         buttons.rejected.connect(dialog.reject)

@@ -29,8 +29,8 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.history.cause_diagram import CauseDiagram
 from raftviz.ui.panels.history.deciding_rule import rule_html
 from raftviz.ui.panels.history.rows import Kind, Row
-from raftviz.ui.stage.diagram.causes import event_scopes, violation_scopes
-from raftviz.ui.stage.diagram.model import DiagramScope
+from raftviz.ui.stage.diagram.events.causes import event_scope, violation_scope
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
 _MORE_STEPS = 50
 """The number of rows that a click on “and … more” adds. A partition can have more than 10,000 effects."""
@@ -153,7 +153,7 @@ class Explanation(IndexedView[CausalityIndex]):
     def _show_progress(self, text: str) -> None:
         if self.page is not None or text != self.label.accessibleName():
             self._shown = ()
-            self.diagram.offer([])
+            self.diagram.offer(None)
             self._show(None, escape(text), text)
 
     def _show_moment(self, moment: Moment, causality: CausalityIndex) -> None:
@@ -179,24 +179,24 @@ class Explanation(IndexedView[CausalityIndex]):
         self._win = _explained_win(moment, page.subject)
         self._without_causes = _text_without_causes(moment, page.subject)
         self.diagram.set_theme(self.theme)
-        self.diagram.offer(self._diagram_scopes(page, moment, causality))
+        self.diagram.offer(self._diagram_scope(page, moment, causality))
         texts = page.title, page.about, *(told.sentence for told in page.reasons)
         self._show(page, self._html(page, moment), " ".join(str(text) for text in texts if text))
 
-    def _diagram_scopes(
+    def _diagram_scope(
         self, page: ExplanationPage, moment: Moment, causality: CausalityIndex
-    ) -> list[DiagramScope]:
+    ) -> DiagramScope | None:
         """Return what the diagram above a page can show. The steps of a rule take its place."""
         assert self._session is not None
         if self.shows_rule or page.event >= len(moment.branch):
-            return []
+            return None
         checker, end = self._session.checker, moment_after(moment, page.event + 1)
         latest = reversed(checker.violations_at(moment.branch, end.count))
         own = [*takewhile(lambda violation: violation.event == page.event, latest)]
         if isinstance(page.subject, PickedEvent):
-            return event_scopes(causality, end, own)
+            return event_scope(causality, end, own)
         violation = checker.violations[page.subject.place]
-        return violation_scopes(causality, end, violation) if violation in own else []
+        return violation_scope(causality, end, violation) if violation in own else None
 
     def _explain_selection(
         self, moment: Moment, causality: CausalityIndex, picked: Subject
@@ -227,7 +227,7 @@ class Explanation(IndexedView[CausalityIndex]):
             (_BACK, "Back", self.walk.place > 1),
             (_GO, "Go to this event", page.event != moment.count - 1),
             (_RULE, "Rule and steps", bool(rule) and not self.shows_rule),
-            (_ENLARGE, WHOLE_DIAGRAM, bool(self.diagram.choices)),
+            (_ENLARGE, WHOLE_DIAGRAM, self.diagram.scope is not None),
             (_LIKELY, "How likely was this?", self._win is not None),
         )
         event, caption = self.caption

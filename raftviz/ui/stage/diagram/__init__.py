@@ -1,5 +1,32 @@
-"""The diagram that a teacher draws: a lane for each server, and events in their order from left to right.
+"""The diagram that a teacher draws: a lane for each server, and time from left to right.
 
-Unlike the stage, it leaves things out. ``selection`` chooses the marks and arrows for a ``DiagramScope``,
-``layout`` fits one or two diagrams on a sheet, and ``glyphs`` draws this sheet. Only the widgets need Qt.
+Readers assume that what is not drawn has not happened. If a diagram drops the copies before a commit,
+correct Raft looks illegal. So this diagram never chooses among events. It leaves out only the heartbeats
+and retries that change nothing, and what a question hides or an author has excluded.
+
+It saves room by *folding*. A *broadcast* is the requests of one event, with their responses. What each
+receiver did is a *sign* on its lane, such as “yes” or a stored tile. An open broadcast has arrows to these
+signs and back. A folded one is a comb with the same signs, and its responses are implied::
+
+         open                        folded
+    S1 ──(t)────────(wins)──      ──(t)───────(wins)──
+           ╲        ╱                │
+    S2 ─────╲─(yes)─╱───────      ───├─(yes)──────────
+             ╲     ╱                 │
+    S3 ───────(yes)─────────      ───╰─(yes)──────────
+
+Folding must not change the story. So a message keeps its arrow if it was delayed or duplicated, or if
+the comb would move it past a result, a fault or another event of its receiver. A response keeps its arrow
+if it was lost, is still on its way, or does more than add to a count.
+
+If combs are not enough, failed elections become one mark, and at last the diagram begins later. Each lane
+starts with its server's state, so the evidence for each result is still on the sheet. Text never shrinks.
+
+The folders are the steps, and each knows only the earlier ones:
+
+1. ``events`` reads the records of a ``DiagramScope`` once, and says what happened. It knows no sizes.
+2. ``layout`` gives each broadcast its form, and each thing its place. A label that finds no room moves its
+   event to the right. So labels never cover each other, and the only question is whether the width suffices.
+3. ``drawing`` turns the sheet into primitives, and into words for screen readers.
+4. ``widgets`` shows it. Only this folder needs Qt.
 """

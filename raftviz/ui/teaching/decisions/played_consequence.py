@@ -7,6 +7,7 @@ The window, slides and homework pages all show the result.
 import attrs
 
 from raftviz.core.explain.wordings.clauses import Voice
+from raftviz.core.reference.rulebook import RULES
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -24,7 +25,7 @@ from raftviz.tools.search.verdict.adapted import adapted_verdict
 from raftviz.tools.search.verdict.model import Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
-from raftviz.ui.stage.diagram.comparison import compared
+from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stories.ending_diagrams import (
     LEAST_MOVES,
     WITH_RAFTS_RULE,
@@ -80,7 +81,8 @@ def of_decision(
     tone = "broken" if found.kind == "harm" else "strong"
     own = decision_scope(yours, found.yours, f"With {answer_name}{premise}")
     correct = decision_scope(rafts, found.rafts, f"With {rafts.branch.name}{premise}")
-    scopes = compared(own, attrs.evolve(correct, numbers=own.numbers))
+    rules = [function.__name__ for function in RULES[decision.case.rule].code]
+    scopes = compared(own, attrs.evolve(correct, numbers=own.numbers), rules)
     endings = (
         RunEnding(titles[0] + premise, tables[0], found.yours.ending, tone, scopes[0]),
         RunEnding(titles[1] + premise, tables[1], found.rafts.ending, "good", scopes[1]),

@@ -12,10 +12,9 @@ from raftviz.ui.base.theme.primitives import (
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.diagram.model import EventMark
-from raftviz.ui.stage.diagram.placement import PlacedMark
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
-from raftviz.ui.stage.diagram.symbols import mark_symbol
+from raftviz.ui.stage.diagram.drawing.symbols import sign_drawing
+from raftviz.ui.stage.diagram.events.model import DOT, SHORTFALL, LaneSign
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
 
 _TERM = 2
@@ -23,9 +22,9 @@ _TERM = 2
 
 @attrs.frozen
 class LaneSample:
-    """A lane with marks. If it ``has_stub``, a response that was not sent begins in its middle."""
+    """A lane with signs. If it ``has_stub``, a response that was not sent begins in its middle."""
 
-    kinds: tuple[Kind, ...]
+    signs: tuple[LaneSign, ...]
     has_stub: bool = False
 
     def drawing(self, theme: Theme, typeface: Typeface) -> Drawing:
@@ -36,19 +35,21 @@ class LaneSample:
             yield Figure(
                 segment((WIDTH / 2, y), (0.75 * WIDTH, 3)), round_stroke(color, 1.5, 2, 2.5)
             )
-        for number, kind in enumerate(self.kinds):
-            mark = EventMark(
-                number, 1, kind, _TERM, tile="x=1" if kind in (Kind.APPEND, Kind.DELETION) else ""
-            )
-            box = sizes.symbol(mark).moved((number + 0.5) * WIDTH / len(self.kinds), y)
-            yield from mark_symbol(PlacedMark(mark, box), theme, sizes, is_harmed=False)
+        for number, sign in enumerate(self.signs):
+            box = sizes.sign(sign).moved((number + 0.5) * WIDTH / len(self.signs), y)
+            yield from sign_drawing(sign._replace(term=_TERM), box, theme, sizes)
+
+
+def _symbols(*kinds: Kind) -> LaneSample:
+    return LaneSample(tuple(LaneSign("symbol", kind=kind) for kind in kinds))
 
 
 DIAGRAM_SAMPLES = {
-    "diagram:lane": LaneSample((Kind.DETAIL, Kind.DETAIL)),
-    "diagram:roles": LaneSample((Kind.ELECTION, Kind.WIN, Kind.STEP_DOWN)),
-    "diagram:entries": LaneSample((Kind.APPEND, Kind.DELETION)),
-    "diagram:storage": LaneSample((Kind.SAVED_ENTRIES, Kind.COMMIT, Kind.SNAPSHOT)),
-    "diagram:faults": LaneSample((Kind.CRASH, Kind.PAUSE, Kind.RESTART)),
-    "diagram:stub": LaneSample((Kind.DETAIL,), has_stub=True),
+    "diagram:lane": LaneSample((DOT, DOT)),
+    "diagram:answers": LaneSample((LaneSign("yes", "yes"), LaneSign("no", "no"))),
+    "diagram:roles": _symbols(Kind.ELECTION, Kind.WIN, Kind.STEP_DOWN),
+    "diagram:entries": LaneSample((LaneSign("tile", "x=1"), LaneSign("struck", "x=1"))),
+    "diagram:storage": _symbols(Kind.SAVED_ENTRIES, Kind.COMMIT, SHORTFALL),
+    "diagram:faults": _symbols(Kind.CRASH, Kind.PAUSE, Kind.RESTART),
+    "diagram:stub": LaneSample((DOT,), has_stub=True),
 }

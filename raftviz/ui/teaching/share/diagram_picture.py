@@ -8,10 +8,11 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.sharing.shared_run import ShareError, sides_of
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import FONT_PX, DiagramSizes
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
 from raftviz.ui.teaching.share.picture import PicturePainter
 
 SHOWS_ONLY_END = "This period has too many events, so the diagram shows only its end."
@@ -36,7 +37,7 @@ def period_sheet(
     sheet = lay_out([*map(DiagramDraft, scopes)], width, height, sizes)
     if not sheet.panels:
         raise ShareError(NO_ROOM)
-    if not any(panel.places.diagram.events for panel in sheet.panels):
+    if not any(panel.places.xs for panel in sheet.panels):
         raise ShareError(NOTHING_TO_DRAW)
     return sheet
 

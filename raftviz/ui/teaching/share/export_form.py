@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.stage.diagram.layout import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.diagram_picture import SHOWS_ONLY_END, period_sheet
 from raftviz.ui.teaching.share.picture import PictureContents, PicturePainter

@@ -19,9 +19,9 @@ from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.words import sheet_description
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import still_frame

@@ -12,12 +12,13 @@ from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
-from raftviz.ui.stage.diagram.moves_view import fitting_moves
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
-from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
-from raftviz.ui.stage.diagram.words import sheet_description
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.widgets.moves_view import fitting_moves
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom

@@ -8,11 +8,11 @@ from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.sizes import FONT_PX
-from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
-from raftviz.ui.stage.diagram.words import sheet_description
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import FONT_PX
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
 from raftviz.ui.teaching.share.drawings import Drawings, Track
 
 

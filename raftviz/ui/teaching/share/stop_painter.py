@@ -17,8 +17,8 @@ from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX
-from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram, paint_sheet
+from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram, paint_sheet
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.grid import LogsRoom

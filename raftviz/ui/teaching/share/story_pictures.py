@@ -14,9 +14,10 @@ from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.stage.diagram.layout import DiagramSheet, lay_out
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
 from raftviz.ui.stories.story import RunEnding, SideStory
 from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP

@@ -13,8 +13,8 @@ from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.panels.history.explanation import WHOLE_DIAGRAM
 from raftviz.ui.panels.history.rows import Kind
-from raftviz.ui.stage.diagram.moves_view import NO_MOVES
-from raftviz.ui.stage.diagram.widget import DiagramView
+from raftviz.ui.stage.diagram.widgets.moves_view import NO_MOVES
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.panels.history.listed import click_link, explanation, history, rows
 
 pytestmark = pytest.mark.slow

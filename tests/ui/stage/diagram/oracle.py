@@ -8,7 +8,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.diagram.exchanges import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
+from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
 from tests.ui.stage.diagram.sheets import labels_of
 
 

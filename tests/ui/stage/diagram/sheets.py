@@ -15,11 +15,11 @@ from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.layout import lay_out
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.core.recordings.recording_builder import lines_of, read_history, write_recording
 from tests.core.session.stepped_runs import OPTIONS, led
 from tests.core.sim.move_campaign import any_move, random_move, random_session

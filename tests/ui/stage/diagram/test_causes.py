@@ -12,10 +12,9 @@ from raftviz.core.session.session import Session
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.causes import event_scopes, fitting_sheet, violation_scopes
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.selection import DiagramDraft, select
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.work_counter import work_of
 
 REPLACED_ENTRY = """cluster 5 no_op=off

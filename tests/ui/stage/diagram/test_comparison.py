@@ -4,10 +4,10 @@ import attrs
 import pytest
 
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION
-from raftviz.ui.stage.diagram.comparison import compared
-from raftviz.ui.stage.diagram.layout import lay_out
-from raftviz.ui.stage.diagram.selection import DiagramDraft
-from raftviz.ui.stage.diagram.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.events.comparison import compared
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.diagram.sheets import story_scopes
 

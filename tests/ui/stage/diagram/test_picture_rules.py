@@ -9,16 +9,16 @@ from raftviz.core.explain.wordings.change_words import COPIES_LABEL, LABELS, UNS
 from raftviz.core.sim.units import duration_words, ms
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.comparison import PARTING, compared
-from raftviz.ui.stage.diagram.exchanges import (
+from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END, sheet_drawing
+from raftviz.ui.stage.diagram.events.comparison import PARTING, compared
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.messages import (
     DELAYED,
     DUPLICATE,
     NEVER_SENT,
     NOT_SENT,
     WAITS_FOR_DISK,
 )
-from raftviz.ui.stage.diagram.glyphs import ONLY_THE_END, sheet_drawing
-from raftviz.ui.stage.diagram.selection import MOST_ARROWS, DiagramDraft, select
 from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, play, server
 from tests.ui.stage.diagram import oracle

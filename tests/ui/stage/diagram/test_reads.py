@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.explain.wordings.change_words import IGNORED_LABEL
-from raftviz.ui.stage.diagram.selection import DiagramDraft, select
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from tests.core.sim.whiteboards import board, play
 from tests.ui.stage.diagram.sheets import labels_of, scope_of, sheet_of
 

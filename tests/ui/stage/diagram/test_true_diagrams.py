@@ -10,10 +10,11 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.comparison import compared
-from raftviz.ui.stage.diagram.exchanges import NEVER_SENT
-from raftviz.ui.stage.diagram.glyphs import sheet_drawing, shown_items
-from raftviz.ui.stage.diagram.placement import PlacedMark
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.events.comparison import compared
+from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
+from raftviz.ui.stage.diagram.layout.growth import shown_items
+from raftviz.ui.stage.diagram.layout.placement import PlacedMark
 from tests.core.sim.whiteboards import COMMITTED, board
 from tests.random_runs import runs
 from tests.ui.stage.diagram import oracle

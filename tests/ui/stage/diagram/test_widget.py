@@ -20,19 +20,18 @@ from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.reasons import COUNT_COPY, GRANT_VOTE
 from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram import widget
-from raftviz.ui.stage.diagram.exchanges import NEVER_SENT, ExchangeFinder
-from raftviz.ui.stage.diagram.hits import DiagramTarget
-from raftviz.ui.stage.diagram.model import DiagramScope
-from raftviz.ui.stage.diagram.placement import PlacedArrow, PlacedMark
-from raftviz.ui.stage.diagram.widget import DiagramView
-from raftviz.ui.stage.diagram.words import (
+from raftviz.ui.stage.diagram.drawing.words import (
     ONLY_IN_OTHER_RUN,
     STILL_SAVING,
     STOPPED_SAVING,
     item_reason,
     sheet_description,
 )
+from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.worlds import now, world
 
 Key, PLAIN, NO_BUTTON = Qt.Key, Qt.KeyboardModifier.NoModifier, Qt.MouseButton.NoButton

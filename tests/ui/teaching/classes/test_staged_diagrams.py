@@ -21,11 +21,11 @@ from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from raftviz.ui.stage.diagram.glyphs import shown_items
-from raftviz.ui.stage.diagram.placement import PlacedMark
-from raftviz.ui.stage.diagram.sizes import SLIDE_FONT_PX
-from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram
-from raftviz.ui.stage.diagram.words import sheet_description
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.layout.growth import shown_items
+from raftviz.ui.stage.diagram.layout.placement import PlacedMark
+from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
 from raftviz.ui.teaching.classes.console_stage import ConsoleStage
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.ui.teaching.classes.class_window import begin, one_screen, person, press  # noqa: F401

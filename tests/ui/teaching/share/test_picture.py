@@ -17,7 +17,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
-from raftviz.ui.stage.diagram.glyphs import ONLY_THE_END
+from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.diagram_picture import NOTHING_TO_DRAW, SHOWS_ONLY_END, period_sheet
 from raftviz.ui.teaching.share.dialog import ExportDialog

@@ -13,7 +13,7 @@ from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import set_html
-from raftviz.ui.stage.diagram.moves_view import MovesView
+from raftviz.ui.stage.diagram.widgets.moves_view import MovesView
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 

@@ -16,8 +16,8 @@ from raftviz.teaching.classes.slide_pictures import ExportedPicture
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.diagram.staged_layout import GrowingDiagram, paint_sheet
-from raftviz.ui.stage.diagram.words import sheet_description
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram, paint_sheet
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.rooms import lesson_room

@@ -26,12 +26,11 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
-from raftviz.ui.stage.diagram.glyphs import shown_items
-from raftviz.ui.stage.diagram.growth import lanes_at
-from raftviz.ui.stage.diagram.lanes import log_tiles
-from raftviz.ui.stage.diagram.layout import DiagramSheet
-from raftviz.ui.stage.diagram.model import CLIENTS
-from raftviz.ui.stage.diagram.placement import PlacedArrow
+from raftviz.ui.stage.diagram.events.lanes import log_tiles
+from raftviz.ui.stage.diagram.events.model import LaneNote, LaneSign
+from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_items
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.cards.state_machines import SessionFact
@@ -121,21 +120,21 @@ class _StageSearch:
             )
         if kind == "entry" and not self._moment.secrecy.hides_cards:
             yield from self._at_lane_ends(sheet)
-        for item in shown_items(panel, self._moment):
+        for item in shown_items(panel.places, self._moment):
             if isinstance(item, PlacedArrow):
                 if kind == "message" and self._is_named_flight(item.arrow.flight):
-                    yield item.label or Box.around(*item.path[0], font / 2, font / 2)
-            elif self._server in (0, item.mark.lane):
-                mark, words = item.mark, self._pointer.words
-                if kind == "ticket" and mark.lane == CLIENTS and _contains(mark.tile, words):
-                    yield item.symbol
-                elif kind == "text" and item.label and _contains(mark.words, words):
-                    yield item.label
+                    yield item.box if item.notes else Box.around(*item.path[0], font / 2, font / 2)
+            elif kind in ("ticket", "text") and self._server in (0, item.mark.lane):
+                parts: list[tuple[LaneSign | LaneNote, Box]] = [*item.signs, *item.notes]
+                for part, box in parts:
+                    is_wanted = (kind == "ticket") == (part.form == "ticket")
+                    if is_wanted and part.text and _contains(part.text, self._pointer.words):
+                        yield box
 
     def _at_lane_ends(self, sheet: DiagramSheet) -> Iterator[Box]:
         wanted = self._pointer.indexes
         for lane, y in lanes_at(sheet.panels[0].places, self._moment).items():
-            if sheet.log_columns and lane != CLIENTS and self._server in (0, lane):
+            if sheet.log_columns and self._server in (0, lane):
                 tiles = log_tiles(self._moment, lane, sheet.log_columns, NO_HARM, sheet.sizes.font)
                 if all(index in tiles for index in wanted):
                     yield _enclosing([sheet.log_cell(index, y) for index in wanted])

@@ -1,0 +1,1 @@
+"""A placed diagram as primitives, and as words for screen readers."""

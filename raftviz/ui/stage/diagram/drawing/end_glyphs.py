@@ -1,0 +1,97 @@
+"""Draw the ends of a diagram's lanes."""
+
+from raftviz.core.explain.harms.harm import Harm
+from raftviz.core.sim.host import shown_log
+from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    rounded,
+)
+from raftviz.ui.stage.diagram.drawing import symbols
+from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
+from raftviz.ui.stage.diagram.events.lanes import lane_state, log_tiles
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH
+
+_KEY: dict[Commitment, str] = {"open": "not yet", "known": "marked as committed"}
+
+KEY_WIDTH = 23
+"""The room for the key below the logs, in text sizes."""
+
+
+class EndDrawing(PanelDrawing):
+    """Draws the roles or the logs, and the key of their tiles."""
+
+    def ends(self) -> Drawing:
+        """Draw the role or the log that each server has at present."""
+        now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
+        left, harm = self._area.x + self._area.w, self._scope.until(now).harm
+        servers = self._ys
+        if not columns or now.secrecy.hides_cards:
+            for lane, y in servers.items():
+                box = Box(
+                    left + 0.4 * font,
+                    y - 0.8 * font,
+                    self._sheet.width - left - 0.6 * font,
+                    1.6 * font,
+                )
+                if (state := lane_state(now, lane, now.count)) and state.leads:
+                    colors = theme.term(state.term)
+                    fill, ink, line = (
+                        (theme.broken_soft, theme.broken, theme.broken)
+                        if lane in harm.servers
+                        else (colors.solid, colors.on_solid, colors.line)
+                    )
+                    yield from symbols.pill(box, state.role, fill, ink, self._sizes, line)
+                elif state:
+                    yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
+        else:
+            yield from self._logs(servers, left, harm)
+
+    def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
+        now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
+        cell = self._sheet.log_cell
+        last = max((shown_log(now.state.hosts[lane]).last_index for lane in servers), default=0)
+        for index in range(columns.start, min(columns.stop, last + 1)):
+            yield self._text(
+                f"#{index}", cell(index, min(servers.values()) - 1.95 * font), theme.muted
+            )
+        for lane, y in servers.items():
+            log = shown_log(now.state.hosts[lane])
+            for index, look in log_tiles(now, lane, columns, harm, font).items():
+                yield from tile(cell(index, y), look, theme, self._sizes.typeface)
+            if covered := len(range(columns[0], min(log.snapshot_index, columns[-1]) + 1)):
+                box = cell(columns[0], y)
+                box = box._replace(w=covered * (box.w + 2) - 2)
+                yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
+                yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
+            for x, is_folded in (
+                (left, columns[0] > 1 and log.last_index),
+                (cell(columns.stop, y).x - 1, log.last_index > columns[-1]),
+            ):
+                if is_folded:
+                    yield self._text(
+                        "…", Box(x, y - font, FOLD_WIDTH * font, 2 * font), theme.muted
+                    )
+        if self._panel is self._sheet.panels[-1] and now.secrecy.shows_known_commits:
+            yield from self._key()
+
+    def _key(self) -> Drawing:
+        font, x = self._font, self._sheet.width - 4
+        for commit, text in _KEY.items():
+            label = self._text(
+                text, Box(0, self._sheet.height - 1.1 * font, x, 1.1 * font), self._theme.muted, 1
+            )
+            sample = Box(
+                label.x - 1.8 * font, self._sheet.height - 1.1 * font, 1.5 * font, 1.1 * font
+            )
+            yield label
+            yield from tile(
+                sample,
+                TileLook(1, has_term=False, commit=commit, is_sample=True),
+                self._theme,
+                self._sizes.typeface,
+            )
+            x = sample.x - font

@@ -1,0 +1,132 @@
+"""Draw what surrounds the lanes of a diagram."""
+
+from functools import partial
+from itertools import pairwise
+
+from raftviz.core.sim.units import duration_words
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    polylines,
+    round_stroke,
+    rounded,
+    segment,
+)
+from raftviz.ui.base.theme.theme import blend
+from raftviz.ui.stage.diagram.drawing import symbols
+from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
+from raftviz.ui.stage.diagram.layout.frame import LINE_HEIGHT, TITLE_SCALE, text_start
+from raftviz.ui.stage.ring import glyphs
+
+_TIME = "time →"
+
+
+class FrameDrawing(PanelDrawing):
+    """Draws the title bar, the ruler, and the columns of the sentences."""
+
+    def title(self) -> Drawing:
+        """Draw the title bar, with the text of the ending."""
+        box, scope, theme, font = self._panel.frame.title, self._scope, self._theme, self._font
+        if not box.h:
+            return
+        color = {"broken": theme.broken, "good": theme.good}.get(scope.tone, theme.text)
+        yield Figure(rounded(box.grown(0, -1), 0.5 * font), fill=blend(theme.surface, color, 0.08))
+        row = Box(2 * font if scope.tone else font, box.y + 0.22 * font, box.w, LINE_HEIGHT * font)
+        if scope.tone:
+            at = font, row.y + row.h / 2
+            sign = (
+                glyphs.tick(0.7 * font, at)
+                if scope.tone == "good"
+                else glyphs.cross(0.3 * font, at)
+            )
+            yield Figure(sign, round_stroke(color, 0.16 * font))
+        write = partial(self._sizes.typeface.in_box, size=font * TITLE_SCALE, bold=True, align=-1)
+        yield write(scope.title, row, color=theme.text)
+        for number, line in enumerate(self._panel.frame.lines):
+            x = row.x if number else text_start(scope, self._sizes)
+            yield write(line, row._replace(x=x).moved(0, number * row.h), color=color)
+
+    def sections(self, marked: int) -> Drawing:
+        """Draw the past, the columns of the sentences, the line at the focus, and the bracket of a delay."""
+        ruler, area, theme = self._panel.frame.ruler, self._area, self._theme
+        for section, (left, right) in self._columns().items():
+            column = Box(left, ruler.y, right - left, ruler.h + area.h)
+            if not section or section == marked:
+                fill = theme.accent_soft if section else blend(theme.surface, theme.muted, 0.07)
+                yield Figure(rounded(column, 3), fill=fill)
+            if section:
+                yield Figure(segment(column.at(0, 0), column.at(0, 1)), Stroke(theme.edge))
+        if self._focus_x is not None:
+            yield from self._focus(self._focus_x)
+        if ruler.h:
+            yield from self._ruler()
+
+    @property
+    def _focus_x(self) -> float | None:
+        """Where the line at the focus stands in both diagrams, or None if it is not drawn."""
+        focus = self._scope.focus
+        if focus is None or focus >= self.now.count or self.now.secrecy.hides_marks:
+            return None
+        return min(
+            (panel.places.xs[focus] for panel in self._sheet.panels if focus in panel.places.xs),
+            default=None,
+        )
+
+    def _columns(self) -> dict[int, tuple[float, float]]:
+        """Return where the past and each visible sentence begin and end."""
+        scope, edges = self._scope, [self._area.x, *self._sheet.borders]
+        told = [at for at in self._places.xs if scope.section_of(at) == 1]
+        if told and min(told) == scope.focus and self._focus_x:
+            edges[1] = self._focus_x  # The past lasts until the decision.
+        spans = enumerate(pairwise(edges) if scope.stops else ())
+        return {section: (left, right) for section, (left, right) in spans if right - left >= 1}
+
+    def _ruler(self) -> Drawing:
+        """Draw the flag of the focus where it leaves room for most numbers, and these numbers."""
+        theme, sizes, words, x = self._theme, self._sizes, self._scope.focus_words, self._focus_x
+        y, flag = self._panel.frame.ruler.at(0, 0.5)[1], sizes.pill(words)
+        shifted = (flag.moved(x + shift * flag.w, y) for shift in (-0.48, 0, 0.48) if x and words)
+        choices = [[box] for box in shifted if 0 <= box.x <= self._area.x + self._area.w - box.w]
+        taken = max(choices, key=lambda flags: len(self._numbers(flags, y)), default=[])
+        for box in taken:
+            yield from symbols.pill(box, words, theme.accent, theme.on_accent, sizes)
+        numbers = self._numbers(taken, y)
+        for box, number in numbers.items():
+            yield from symbols.pill(box, number, theme.surface, theme.text, sizes, theme.muted)
+        heading = sizes.words(_TIME).moved(0, y)._replace(x=0.4 * self._font)
+        if not any(map(heading.touches, (*taken, *numbers))):
+            yield self._text(_TIME, heading, theme.muted, -1)
+
+    def _numbers(self, flags: list[Box], y: float) -> dict[Box, str]:
+        """Return the numbers of the sentences, each in the middle of its column or else at an edge."""
+        numbers, radius = dict[Box, str](), 0.7 * self._font
+        for section, (left, right) in self._columns().items():
+            number = self._scope.numbers[section - 1] if self._scope.numbers else str(section)
+            half = max(radius, self._sizes.words(number).w / 2 + 2)
+            places = (
+                Box.around(x, y, half, radius)
+                for x in ((left + right) / 2, right - half, left + half + 4)
+            )
+            free = (box for box in places if not any(map(box.touches, (*flags, *numbers))))
+            if section and number and (box := next(free, None)):
+                numbers[box] = number
+        return numbers
+
+    def _focus(self, x: float) -> Drawing:
+        scope, theme, font, area = self._scope, self._theme, self._font, self._area
+        assert scope.focus is not None
+        xs, bottom = dict(self._past), area.y + area.h
+        yield Figure(segment((x, area.y - 2), (x, bottom)), Stroke(theme.accent, 1.3, (3, 2.5)))
+        if scope.awaited is not None and scope.awaited in xs:
+            branch, end, y = self.now.branch, xs[scope.awaited], bottom + 0.6 * font
+            waited_us = branch[scope.awaited].time_us - branch[scope.focus].time_us
+            words = scope.delay_words or duration_words(waited_us)
+            corners = (x, y - 0.6 * font), (x, y), (end, y), (end, y - 0.6 * font)
+            yield Figure(polylines(corners), round_stroke(theme.text, 1.3))
+            box = self._sizes.pill(words)
+            middle = (x + end) / 2 if end - x > box.w + font else end + box.w / 2 + 2
+            yield from symbols.pill(
+                box.moved(middle, y), words, theme.surface, theme.text, self._sizes
+            )

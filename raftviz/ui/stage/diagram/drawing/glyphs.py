@@ -1,0 +1,195 @@
+"""Draw a sheet of diagrams as primitives, for the window, slides, pages and paper."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import groupby, pairwise
+from typing import TypeVar
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    polylines,
+    round_stroke,
+    segment,
+)
+from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.stage.diagram.drawing import symbols
+from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH, EndDrawing
+from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
+from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
+from raftviz.ui.stage.diagram.events.lanes import lane_state
+from raftviz.ui.stage.diagram.events.model import NETWORK
+from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
+from raftviz.ui.stage.diagram.layout.growth import shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.track import is_bold
+from raftviz.ui.stage.ring.message_glyphs import line_color
+
+ONLY_THE_END = "earlier events are left out"
+
+_TOOTH = 5
+"""The distance in pixels between the corners of a tear."""
+
+_State = TypeVar("_State")
+
+
+def sheet_drawing(
+    sheet: DiagramSheet,
+    theme: Theme,
+    present: Moment | None = None,
+    selected: PlacedItem | None = None,
+    marked_section: int = 0,
+) -> Drawing:
+    """Draw a sheet. With a ``present`` before its end, draw only what has happened and may be seen by then."""
+    for panel in sheet.panels:
+        now = present or panel.places.diagram.scope.end
+        frame, lanes = (
+            FrameDrawing(sheet, panel, theme, now),
+            _LaneDrawing(sheet, panel, theme, now),
+        )
+        yield from frame.title()
+        if now.secrecy.hides_cluster:
+            continue
+        items = shown_items(panel.places, now)
+        yield from frame.sections(marked_section)
+        yield from lanes.lanes()
+        yield from lanes.tears()
+        yield from lanes.events(items, selected)
+        if not sheet.is_narrow:
+            yield from EndDrawing(sheet, panel, theme, now).ends()
+        if panel is sheet.panels[-1]:
+            yield from lanes.footnote()
+
+
+class _LaneDrawing(PanelDrawing):
+    """Draws the lanes, and what happens on them."""
+
+    def _spans(
+        self, lane: int, state_at: Callable[[int], _State]
+    ) -> Iterator[tuple[float, float, _State]]:
+        """Yield where each state of a lane holds. It changes at the marks of this lane."""
+        marks = (
+            it
+            for it in self._places.marks
+            if it.mark.lane == lane and it.mark.number < self.now.count
+        )
+        changes = [(self._area.x, min(self._places.diagram.since, self.now.count))]
+        changes += ((it.box.x + min(it.box.w, it.box.h) / 2, it.mark.number + 1) for it in marks)
+        begins = [
+            (next(group)[0], state)
+            for state, group in groupby(changes, lambda pair: state_at(pair[1]))
+        ]
+        for (left, state), right in zip(
+            begins, (*(x for x, _ in begins[1:]), self._now_x), strict=True
+        ):
+            yield left, max(left, right), state
+
+    def lanes(self) -> Drawing:
+        """Draw each lane in the colors of its server's terms."""
+        theme, font = self._theme, self._font
+        for lane, y in self._ys.items():
+            box = Box(0.4 * font, y - font, self._area.x - 0.5 * font, 2 * font)
+            name = self._text(self.now.naming.name(lane), box, theme.text, -1, bold=True)
+            yield name
+            if lane == self._scope.you:
+                yield self._text(
+                    "you", box.moved(name.width + 0.3 * font, 0), theme.accent, -1, bold=True
+                )
+            elif (part := self.now.staging.label_of(lane)) and self._sizes.words(part).w <= box.w:
+                yield self._text(part, box.moved(0, 1.2 * font), theme.accent, -1)
+            for left, right, state in self._spans(lane, partial(lane_state, self.now, lane)):
+                if state is None:
+                    continue
+                color = line_color(state.term, theme)
+                stroke = Stroke(blend(theme.surface, color, 0.42), 0.22 * font)
+                if state.leads:
+                    stroke = Stroke(color, 0.42 * font)
+                elif not state.is_up:
+                    stroke = round_stroke(theme.muted, 1.6, 0.01, 3)
+                yield Figure(segment((left, y), (right, y)), stroke)
+
+    def tears(self) -> Drawing:
+        """Draw a tear between neighbors on different sides of a partition."""
+        ys, stroke = self._ys, round_stroke(self._theme.faint, 1.0)
+        for left, right, network in self._spans(
+            NETWORK, partial(self.now.history.network_at, self.now.branch)
+        ):
+            teeth = [
+                *(left + _TOOTH * tooth for tooth in range(int((right - left) / _TOOTH) + 1)),
+                right,
+            ]
+            for upper, lower in pairwise(ys):
+                if network.groups and network.is_parted(upper, lower):
+                    y = (ys[upper] + ys[lower]) / 2
+                    yield Figure(
+                        polylines((x, y + 4 * (at % 2) - 2) for at, x in enumerate(teeth)), stroke
+                    )
+
+    def events(self, items: list[PlacedItem], selected: PlacedItem | None) -> Drawing:
+        """Draw the arrows, and the signs, notes and crosses on top of them."""
+        theme, count = self._theme, self.now.count
+        marks = [item for item in items if isinstance(item, PlacedMark)]
+        arrows = [item for item in items if isinstance(item, PlacedArrow)]
+        for fault in (placed for placed in marks if placed.mark.lane == NETWORK):
+            x, top = fault.box.at(0.5, 0)[0], self._area.y
+            yield Figure(segment((x, top), (x, top + self._area.h)), Stroke(theme.muted, 1, (3, 3)))
+        chosen = selected.arrow.flight if isinstance(selected, PlacedArrow) else None
+        for placed in sorted(arrows, key=lambda it: (it.arrow.flight is chosen, not it.is_pale)):
+            yield from self._arrow(placed, is_selected=placed.arrow.flight is chosen)
+        for mark in (*shown_starts(self._places, self.now), *marks):
+            yield from self._mark(mark)
+        for placed in arrows:
+            for token, box in placed.notes:
+                yield from symbols.note_drawing(token, box, theme, self._sizes)
+            if placed.arrow.fate == "lost" and (placed.arrow.end or 0) < count:
+                yield symbols.cross(placed.path[-1], theme, self._font)
+        if isinstance(selected, PlacedMark) and selected in marks:
+            yield symbols.halo(selected.box, theme.accent, theme)
+
+    def _arrow(self, placed: PlacedArrow, *, is_selected: bool) -> Drawing:
+        theme, end, until = self._theme, placed.arrow.end, None
+        color = line_color(placed.arrow.term, theme)
+        if end is not None and end >= self.now.count:
+            until = max([self._now_x, *(box.at(0.5, 0)[0] for _, box in placed.notes)])
+        elif placed.is_pale:
+            color = blend(theme.surface, color, 0.5)
+        if is_selected:
+            return symbols.arrow_line(placed, theme.accent, theme, 1.7 * self._font, until)
+        return symbols.arrow_line(placed, color, theme, self._font, until)
+
+    def _mark(self, placed: PlacedMark) -> Drawing:
+        mark, theme, now = placed.mark, self._theme, self.now
+        is_focus = self._scope.is_focus(*mark.spot) and not now.secrecy.hides_marks
+        x, y = placed.box.at(0.5, 0.5)
+        for _, box in (
+            placed.notes if mark.signs and mark.number >= self._places.diagram.since else ()
+        ):
+            # A line ties each note to its mark, because the note can reach over other marks.
+            tie = min(max(x, box.x + 3), box.x + box.w - 3), box.at(0, 0.2 if box.y > y else 0.8)[1]
+            yield Figure(segment((x, y), tie), Stroke(theme.muted))
+        for note, box in placed.notes:
+            color = theme.broken if note.harmed_at < now.count else ""
+            if note.form == "words" and (is_focus or mark.lane == NETWORK):
+                color = theme.accent if is_focus else theme.muted
+            yield from symbols.note_drawing(
+                note, box, theme, self._sizes, color, bold=is_bold(mark, self._scope)
+            )
+        for sign, box in placed.signs:
+            yield from symbols.sign_drawing(
+                sign, box, theme, self._sizes, is_harmed=sign.harmed_at < now.count
+            )
+
+    def footnote(self) -> Drawing:
+        """Say that the diagram begins later, or that its author follows one entry."""
+        sheet, entry, height = self._sheet, self._scope.entry, FOOT_HEIGHT * self._font
+        notes = [ONLY_THE_END] * sheet.is_cut + (
+            [f"follows only entry #{entry.index}"] if entry else []
+        )
+        width = sheet.width - (KEY_WIDTH * self._font if sheet.log_columns else 0)
+        box = Box(0.4 * self._font, sheet.height - height, width - self._font, height)
+        if notes:
+            yield self._text("; ".join(notes), box, self._theme.muted, -1)

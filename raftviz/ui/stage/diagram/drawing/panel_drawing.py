@@ -1,0 +1,29 @@
+"""The base of the classes that draw the parts of one diagram."""
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Label,
+)
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.layout.growth import lanes_at
+from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
+
+
+class PanelDrawing:
+    """Knows the lanes and events of a panel that exist at the moment ``now``."""
+
+    def __init__(self, sheet: DiagramSheet, panel: DiagramPanel, theme: Theme, now: Moment) -> None:
+        self._sheet, self._panel, self._theme, self.now = sheet, panel, theme, now
+        self._places, self._scope = panel.places, panel.places.diagram.scope
+        self._sizes, self._font, self._area = sheet.sizes, sheet.sizes.font, panel.places.area
+        self._ys = lanes_at(panel.places, now)
+        self._past = sorted((at, x) for at, x in self._places.xs.items() if at < now.count)
+        coming = [x for at, x in self._places.xs.items() if at >= now.count]
+        last = max((x for _, x in self._past), default=self._places.edge)
+        self._now_x = max(last, (last + min(coming)) / 2) if coming else self._area.x + self._area.w
+
+    def _text(
+        self, text: str, box: Box, color: str, align: int = 0, *, bold: bool = False
+    ) -> Label:
+        return self._sizes.typeface.in_box(text, box, self._font, color, bold=bold, align=align)

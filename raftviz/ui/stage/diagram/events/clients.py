@@ -1,0 +1,95 @@
+"""The notes about clients: their tickets, and the requests whose time or repetition matters."""
+
+from collections.abc import Iterator
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.findings.receipts import receipt_words, receipts_at, tickets_for_one_seat
+from raftviz.core.explain.wordings.message_words import answered_command
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.raft.state_machine import passenger_of
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import elided
+from raftviz.ui.stage.diagram.events.messages import ended_flight
+from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+_LONGEST_TEXT, _MOST_TICKETS = 22, 2
+
+
+class ClientNotes:
+    """Makes the notes of a scope."""
+
+    def __init__(self, scope: DiagramScope) -> None:
+        self._scope, self._end = scope, scope.end
+        twice = tickets_for_one_seat(receipts_at(scope.end)) if scope.harms else ()
+        arrivals = (scope.end.branch[receipt.number] for receipt in (*scope.harm.receipts, *twice))
+        self.torn = {flight.id: flight for flight in map(ended_flight, arrivals) if flight}
+        """The responses that are a part of the harm, by their ids."""
+
+    def ticket(self, flight: Flight) -> LaneNote:
+        """Return the note for a response to a client."""
+        message, host = flight.message, self._end.branch[flight.cause].after
+        assert isinstance(message, ClientResponse)
+        command = answered_command(self._end, flight, message.serial)
+        machine = host.server.replica.machine if isinstance(host, Host) else None
+        is_known = command and "result" not in flight.unknown
+        text = receipt_words(command, message.result, machine) if is_known else "response"
+        lost = {(lost.client, lost.serial) for lost in self._scope.harm.lost}
+        is_torn = flight.id in self.torn or (flight.target, message.serial) in lost
+        harms = self._scope.harms
+        harmed_at = harms[-1].event if is_torn and harms else NEVER
+        return LaneNote("ticket", elided(text, _LONGEST_TEXT), harmed_at=harmed_at)
+
+    def tickets(self, number: int) -> list[LaneNote]:
+        """Return the results that an event has sent. Many results share a note, unless they are torn."""
+        sent = {
+            (flight.target, flight.message.serial): flight
+            for flight in reversed(self._end.branch[number].flights)
+            if flight.cause == number and isinstance(flight.message, ClientResponse)
+        }
+        notes = [*map(self.ticket, reversed(sent.values()))]
+        torn = [note for note in notes if note.harmed_at < NEVER][:_MOST_TICKETS]
+        if len(notes) <= _MOST_TICKETS:
+            return notes
+        commands = (
+            answered_command(self._end, flight, serial) for (_, serial), flight in sent.items()
+        )
+        noun = "ticket" if all(map(passenger_of, commands)) else "result"
+        return [*torn, LaneNote("ticket", counted(len(notes) - len(torn), noun))]
+
+    def requests(self, number: int, *, has_tile: bool) -> Iterator[LaneNote]:
+        """Yield the request that has arrived in an event, unless its tile says all about it."""
+        end, flight = self._end, ended_flight(self._end.branch[number])
+        if not (flight and isinstance(flight.message, ClientRequest)) or end.secrecy.hides_clients:
+            return
+        command, host = flight.message.command, end.branch[number].before
+        text, is_numbered = self._scope.words_of(flight).label, end.secrecy.shows("sessions")
+        log = host.server.log if isinstance(host, Host) else ()
+        is_repeat = any(entry.command == command for entry in log)
+        if is_repeat or is_numbered:
+            text = f"request {command.serial}{' again' * is_repeat}: {text}"
+        if is_repeat or is_numbered or not has_tile:
+            yield LaneNote("request", text)
+
+    def loss(self, number: int) -> EventMark | None:
+        """Return the cross of a client's request or result that the network has lost in an event."""
+        event = self._end.branch[number].event
+        if not isinstance(event, Lost) or event.why == "untold":
+            return None
+        flight = event.flight
+        if isinstance(flight.message, ClientResponse):
+            words = "answer never arrives"
+        elif isinstance(flight.message, ClientRequest) and self._is_first_attempt(flight):
+            words = f"“{self._scope.words_of(flight).label}” never arrives"
+        else:
+            return None
+        cross, lane = LaneSign("symbol", kind=Kind.LOST_MESSAGE), max(flight.source, flight.target)
+        return EventMark(number, lane, Kind.LOST_MESSAGE, (cross,), (LaneNote("words", words),))
+
+    def _is_first_attempt(self, request: Flight) -> bool:
+        return request.cause >= 0 and Kind.RETRY not in kinds_of(self._end.branch[request.cause])

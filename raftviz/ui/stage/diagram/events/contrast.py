@@ -1,0 +1,133 @@
+"""Name the choice at the event where two runs part, or else the value in which they differ."""
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.context import rank
+from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.wordings.change_words import LABELS, MISSING_LABELS, UNSAVED_LABEL
+from raftviz.core.explain.wordings.event_text import paper_spelling
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.raft.sentences import say
+from raftviz.system.text_rules import elided
+from raftviz.ui.base.theme.entry_tile import tile_text
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+_LONGEST_VALUE = 22
+
+
+def change_label(template: str, change: Change, moment: Moment) -> str:
+    """Return the words beside the mark of a change."""
+    phrase = say(
+        template, term=change.term, index=change.value, other=moment.naming.name(change.source)
+    )
+    return str(phrase if moment.secrecy.shows_terms else phrase.without("terms"))
+
+
+def is_refused_action(record: Record) -> bool:
+    """Return whether an event is an action that was impossible."""
+    return isinstance(record.event, Acted) and bool(record.event.note)
+
+
+def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[Kind]) -> list[str]:
+    """Return the labels of the focus: what it has done unlike the other run, if possible in its ``usual`` words."""
+    assert scope.focus is not None
+    if scope.instead is None:
+        return [*usual.values()]
+    end, record = scope.end, scope.end.branch[scope.focus]
+
+    def told(changes: Iterable[Change]) -> dict[object, Change]:
+        named = (it for it in sorted(changes, key=rank) if it.kind in shown & LABELS.keys() - SAVES)
+        return {(it.kind, it.value, *map(tile_text, it.entries)): it for it in named}
+
+    own, theirs = told(changes_of(record, scope.focus)), told(scope.instead)
+    choice = next((change for key, change in own.items() if key not in theirs), None)
+    missing = {change.kind for change in scope.instead} & shown & MISSING_LABELS.keys()
+    missing -= {change.kind for change in changes_of(record)}
+    faults = [label for kind, label in usual.items() if kind in INTERRUPTIONS]
+    if Kind.DELETION in missing and (choice is None or choice.kind is Kind.COPY):
+        index = _replaced_index(record)
+        return [f"replaces #{index}" if index else MISSING_LABELS[Kind.DELETION]]
+    if choice is not None:
+        plain, said = change_label(LABELS[choice.kind], choice, end), usual.get(choice.kind)
+        if choice.kind in (Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION):
+            return [f"{plain}: {said}" if said and not scope.values else plain]
+        return [*faults, said or plain]
+    if missing:
+        return [*faults, usual.get(Kind.DECISION) or MISSING_LABELS[min(missing)]]
+    withholds = any(flight.target < 0 for flight in scope.unsent)
+    return [
+        *usual.values(),
+        "does not answer yet" if withholds else _differing_value(scope, scope.focus, shown),
+    ]
+
+
+def _replaced_index(record: Record) -> int:
+    """Return the first index whose entry an event has replaced, or 0. With a bug, the later entries can stay."""
+    if not (isinstance(record.before, Host) and isinstance(record.after, Host)):
+        return 0
+    old, new = record.before.server.log, record.after.server.log
+    entries = old.slice(new.snapshot_index + 1, new.last_index)
+    return next((entry.index for entry in entries if new.term_at(entry.index) != entry.term), 0)
+
+
+def _differing_value(scope: DiagramScope, number: int, shown: set[Kind]) -> str:
+    """Say how the focus differs from the other run, if both have the same signs."""
+    end, secrecy, other = scope.end, scope.end.secrecy, scope.other_end
+    is_secret = secrecy.hides_conclusions or secrecy.hides_cards or hides_rules(end)
+    is_taught = secrecy.shows_terms and secrecy.shows_commits and secrecy.shows_saving
+    if other and is_taught and not is_secret and (words := _contrast(number, end, other)):
+        return words
+    host = end.branch[number].after
+    is_unsaved = isinstance(host, Host) and host.server.persistent != host.disk.durable
+    return UNSAVED_LABEL if is_unsaved and scope.shows_disks and shown >= SAVES else ""
+
+
+def _contrast(number: int, own: Moment, other: Moment) -> str:
+    """Return the first fact about an event that is not true of the ``other`` run, or an empty text."""
+    hosts = own.branch[number].after, other.branch[number].after
+    keys = {key for host in hosts if isinstance(host, Host) for key in host.server.replica.values}
+    ours, theirs = (dict(_facts(number, run, sorted(keys))) for run in (own, other))
+    return next((words for topic, words in ours.items() if theirs.get(topic, words) != words), "")
+
+
+def outgoing(record: Record) -> list[tuple[int, object]]:
+    """Return what a server has sent in an event, or will send after a write."""
+    if not isinstance(host := record.after, Host):
+        return []
+    waiting = (pair for write in host.disk.writes for pair in write.messages)
+    return [*((flight.target, flight.message) for flight in record.flights), *waiting]
+
+
+def _facts(number: int, run: Moment, keys: list[str]) -> Iterator[tuple[object, str]]:
+    """Yield topics with their words. A cause comes before its effects."""
+    record = run.branch[number]
+    if not (isinstance(before := record.before, Host) and isinstance(host := record.after, Host)):
+        return
+    server, log = host.server, host.server.log
+    yield "term", f"has term {server.current_term}"
+    if entries := log.slice(log.last_index, log.last_index):
+        yield ("entry", log.last_index), f"#{log.last_index} has term {log.last_term}"
+        if command := entries[0].command:
+            yield ("session", log.last_index), f"session {command.session}"
+    yield "snapshot", f"compacted up to #{log.snapshot_index}"
+    yield "applied", f"applied up to #{server.last_applied}"
+    for key in keys:
+        value = server.replica.values.get(key, "empty")
+        yield ("value", key), elided(f"{key}: {value}", _LONGEST_VALUE)
+    writes = max(0, len(host.disk.writes) - len(before.disk.writes))
+    yield "disk", {0: "does not save", 1: "begins to save"}.get(writes, f"saves in {writes} parts")
+    if writes and outgoing(record):
+        is_early = any(flight.target > 0 for flight in record.flights)
+        yield "order", "sends first" if is_early else "saves first"
+    sent = [(target, message) for target, message in outgoing(record) if target > 0]
+    if receivers := sorted({target for target, _ in sent}):
+        yield "receivers", f"sends to {', '.join(map(run.naming.name, receivers))}"
+    for target, message in sent:
+        for field in type(message).__annotations__:
+            if type(content := getattr(message, field)) is int:
+                yield (target, type(message), field), f"sends {paper_spelling(field)} {content}"

@@ -1,0 +1,71 @@
+"""Say what a server has counted, such as “3 votes” or “2 copies, needs 3”."""
+
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.moment_counts import counts_at, hides_rules
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.raft.messages import AppendEntriesRequest, PreVoteRequest, RequestVoteRequest
+from raftviz.system.plurals import counted
+from raftviz.system.word_lists import listed
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+
+def shows_count(what: Counted, moment: Moment) -> bool:
+    """Return whether the audience may see this kind of count."""
+    secrecy = moment.secrecy
+    if what in (Counted.VOTES, Counted.PRE_VOTES):
+        return secrecy.shows("other_servers") and secrecy.shows_votes and secrecy.shows("roles")
+    return secrecy.shows("other_servers") and secrecy.shows_commits and not secrecy.hides_cards
+
+
+def count_words(count: QuorumCount | None, scope: DiagramScope) -> str:
+    """Return how many servers have agreed, or an empty text. Those without a lane are named."""
+    if count is None or not shows_count(count.what, scope.end):
+        return ""
+    words = counted(len(count.groups[-1].agreed), count.what.value)
+    if count.members.outgoing:
+        old, new = (len(group.agreed) for group in count.groups)
+        words = f"{old} old + {counted(new, f'new {count.what.value}')}"
+    elif len(count.voters) != len(scope.end.servers):
+        words += f" of {counted(len(count.voters), 'member')}"
+    unseen = [server for server in count.agreed if scope.servers and server not in scope.servers]
+    return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
+
+
+def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, int] | None:
+    """If the sender of a request still lacks responses after an event, return the words and what it counts for."""
+    after, message = moment_after(scope.end, number + 1), request.message
+    host = after.history.host_at(after.branch, request.source, after.count)
+    if after.secrecy.hides_conclusions or hides_rules(after):
+        return None
+    counts = counts_at(after, host)
+    if isinstance(message, PreVoteRequest):
+        count = counts.get(Counted.PRE_VOTES)
+    elif getattr(message, "term", 0) != host.server.current_term:
+        count = None
+    elif isinstance(message, RequestVoteRequest):
+        count = counts.get(Counted.VOTES)
+    elif isinstance(message, AppendEntriesRequest) and message.entries:
+        count = counts.get(Counted.COPIES)
+        count = count if count and count.number <= message.entries[-1].index else None
+    else:
+        count = counts.get(Counted.READ)
+        count = count if count and count.number <= getattr(message, "round", 0) else None
+    if count is None or count.is_reached or not count.is_plain:
+        return None
+    if not (words := count_words(count, scope)):
+        return None
+    if count.what is Counted.COPIES and _has_unknown_copies(after, host, count):
+        words = f"knows of {words}"
+    return f"{words}, needs {' + '.join(str(group.needed) for group in count.groups)}", count.number
+
+
+def _has_unknown_copies(moment: Moment, leader: Host, count: QuorumCount) -> bool:
+    """Return whether more voters have the tile of an entry than its leader has counted."""
+    hosts, term = moment.state.hosts, leader.server.log.term_at(count.number)
+    others = (
+        hosts[voter] for voter in count.voters if voter in hosts and voter not in count.agreed
+    )
+    return any(shown_log(host).term_at(count.number) == term for host in others)

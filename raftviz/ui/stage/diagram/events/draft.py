@@ -1,0 +1,282 @@
+"""Read the records of a scope once, and keep all but the heartbeats and retries that change nothing."""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterator
+from functools import cache, cached_property
+from itertools import groupby, islice
+
+import attrs
+
+from raftviz.core.changes.change import SAVES
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import HEARTBEAT_IDS, kinds_of
+from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
+from raftviz.core.sim.events import Delivered, Lost, Wrote
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.extensions.reasons import COUNT_PRE_VOTE
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    PreVoteRequest,
+    carries_data,
+)
+from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
+from raftviz.raft.server import Leader
+from raftviz.ui.stage.diagram.events.broadcasts import (
+    shortfall_marks,
+    with_joined_follow_ups,
+    without_implied_terms,
+)
+from raftviz.ui.stage.diagram.events.elections import with_joined_elections
+from raftviz.ui.stage.diagram.events.marks import REFUSALS, MarkMaker
+from raftviz.ui.stage.diagram.events.messages import (
+    NOT_SENT,
+    RESPONSES,
+    STILL_LEADER,
+    MessageIndex,
+    ended_flight,
+    serves_read,
+)
+from raftviz.ui.stage.diagram.events.model import (
+    DOT,
+    NETWORK,
+    Diagram,
+    EventMark,
+    LaneSign,
+    MessageArrow,
+    Spot,
+)
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.starts import starting_marks
+from raftviz.ui.stage.diagram.events.visibility import shown_servers, shows_message
+
+_MOST_CHANGES = 400
+"""No sheet is wide enough for more changes, so a draft begins with this number of the last ones."""
+
+_QUIET = {*SAVES, Kind.LOST_MESSAGE, Kind.DETAIL, Kind.RETRY, Kind.KNOWN_COMMIT, Kind.REQUEST}
+
+_REPEATABLE = {*REFUSALS, Kind.REPEATED_VOTE, Kind.DECISION, Kind.DETAIL}
+"""The kinds of marks that leave their server as it was."""
+
+
+class DiagramDraft:
+    """The marks and arrows of a scope, from the event ``since`` on."""
+
+    def __init__(self, scope: DiagramScope) -> None:
+        self.scope, self._branch = scope, scope.end.branch
+        events = range(min(scope.first, scope.past), scope.end.count)
+        changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= _QUIET)
+        oldest = (
+            next(islice(changing, _MOST_CHANGES, None), None) if events[_MOST_CHANGES:] else None
+        )
+        self.since = events.start if oldest is None else oldest + 1
+        self._messages, self._maker = MessageIndex(scope, self.since), MarkMaker(scope)
+        self._lanes = {*shown_servers(scope)}
+        self._marks = {mark.spot: mark for mark in self._with_last_counts()} if self._lanes else {}
+        self._events = defaultdict[int, list[int]](list)
+        """For each lane, the numbers of its marks."""
+        for number, lane in self._marks:
+            self._events[lane].append(number)
+        self.arrows = with_joined_follow_ups(scope, self._marks, [*self._read_arrows()])
+        shortfalls = {mark.spot: mark for mark in shortfall_marks(scope, self.arrows)}
+        self.marks = [*without_implied_terms(shortfalls | self._marks, self.arrows)]
+        self.seen_with = cache(self._with_secrecy)
+        """Returns the draft of the same events for an audience with another secrecy."""
+
+    def _with_secrecy(self, secrecy: Secrecy) -> "DiagramDraft":
+        return DiagramDraft(self.scope.until(attrs.evolve(self.scope.end, secrecy=secrecy)))
+
+    def diagram(self, since: int = 0, *, joins_elections: bool = False) -> Diagram:
+        """Return the diagram from an event on. Messages that are on their way come from its left edge."""
+        scope, since = self.scope, min(max(since, self.since), self.scope.end.count)
+        marks, arrows = self._joined if joins_elections else (self.marks, self.arrows)
+        is_cut = self.since > scope.first or any(
+            scope.first <= mark.number < since for mark in marks
+        )
+        marks = [mark for mark in marks if mark.number >= since]
+        arrows = [arrow for arrow in arrows if (arrow.end or arrow.origin) >= since]
+        starts = starting_marks(scope, since, arrows, self._maker.clients)
+        return Diagram(scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections)
+
+    @cached_property
+    def _joined(self) -> tuple[list[EventMark], list[MessageArrow]]:
+        return with_joined_elections(self.scope, self.marks, self.arrows)
+
+    # Marks
+
+    def _with_last_counts(self) -> Iterator[EventMark]:
+        """Yield the marks. If a leader counts several copies in a row without a commit, only the last count stays."""
+
+        def series_of(mark: EventMark) -> object:
+            is_held = mark.kind is Kind.DECISION and self._branch[mark.number].has(HOLD_COMMIT)
+            return (
+                (mark.lane, self._move_of(mark.number))
+                if is_held and mark.number != self.scope.focus
+                else mark.number
+            )
+
+        return ([*series][-1] for _, series in groupby(self._read_marks(), series_of))
+
+    def _read_marks(self) -> Iterator[EventMark]:
+        scope, said = self.scope, defaultdict[int, set[object]](set)
+        named = {scope.focus, scope.awaited, *(harm.event for harm in scope.harms)}
+        for number, record in enumerate(
+            self._branch.records(self.since, scope.end.count), self.since
+        ):
+            if number not in named and _is_routine(record):
+                continue
+            request = ended_flight(record)
+            responses = self._messages.responses(request) if request else ()
+            mark = self._maker.mark(number, next(iter(responses), None))
+            if mark is None or not (
+                mark.lane in self._lanes or (mark.lane == NETWORK and len(self._lanes) > 1)
+            ):
+                continue
+            content = (
+                request and (request.source, _content(request)),
+                mark.signs,
+                mark.notes,
+                self._move_of(number),
+            )
+            is_same = request and mark.kind in _REPEATABLE and kinds_of(record) <= _QUIET
+            if not is_same or mark.is_result or number in named:
+                said[mark.lane].clear()
+            elif content in said[mark.lane]:
+                continue
+            said[mark.lane].add(content)
+            yield mark
+
+    def _move_of(self, number: int) -> object:
+        """Return a value that changes with each sentence and each action. After them, a retry is news again."""
+        return self.scope.section_of(number), bisect_right(self._actions, number)
+
+    @cached_property
+    def _actions(self) -> list[int]:
+        return sorted(self._branch.act_numbers(self.since, self.scope.end.count))
+
+    # Arrows
+
+    def _read_arrows(self) -> Iterator[MessageArrow]:
+        messages, secrecy, tried = self._messages, self.scope.end.secrecy, set[object]()
+        for request in messages.openers:
+            if not (
+                self._lanes >= {request.source, request.target} and shows_message(request, secrecy)
+            ):
+                continue
+            exchange = [request, *messages.responses(request)]
+            attempt = request.source, request.target, _content(request), self._era_of(request)
+            is_news = self._says_something(request) and attempt not in tried
+            if is_news or any(map(self._has_effect, exchange)):
+                tried.add(attempt)
+                yield from self._exchange(exchange)
+        for flight in self.scope.unsent:
+            if self._lanes >= {flight.source, flight.target} and not secrecy.hides_explanations:
+                yield messages.stub(flight, NOT_SENT)
+
+    def _era_of(self, request: Flight) -> int:
+        """Return a number that a retry shares with its first attempt. A move or a new timeout is no retry."""
+        is_new = isinstance(request.message, PreVoteRequest) or self._is_move(request)
+        return request.cause if is_new else -1
+
+    def _is_move(self, request: Flight) -> bool:
+        record = self._branch[request.cause]
+        is_on_board = self.scope.end.history.network_at(self._branch, request.cause).is_whiteboard
+        return is_on_board and not isinstance(record.event, Delivered | Wrote)
+
+    def _says_something(self, request: Flight) -> bool:
+        """Return False for a routine heartbeat, for other entries than the followed one, and for a response."""
+        message, scope = request.message, self.scope
+        if not isinstance(message, AppendEntriesRequest):
+            return not isinstance(message, RESPONSES)
+        if message.entries:
+            return any(map(scope.follows, message.entries))
+        if serves_read(message, self._branch[request.cause].after, request.target):
+            return True
+        return not scope.entry and scope.end.secrecy.shows("heartbeats") and self._is_move(request)
+
+    def _has_effect(self, flight: Flight) -> bool:
+        """Return whether a message ends in a mark or adds to a count, or whether an action has touched it."""
+        end, message = self._messages.endings.get(flight.id), flight.message
+        if end is None:
+            return isinstance(flight, HeldFlight) and not self.scope.entry
+        record = self._branch[end]
+        if (end, flight.target) in self._marks or record.has(COUNT_VOTE, COUNT_PRE_VOTE):
+            return True
+        if self.scope.entry:
+            return False
+        if isinstance(record.event, Lost):
+            return record.event.why == "dropped" and carries_data(message)
+        if isinstance(message, AppendEntriesResponse) and isinstance(record.before, Host):
+            is_open = (
+                record.has(COUNT_COPY) and message.match_index > record.before.server.commit_index
+            )
+            is_own = record.before.server.log.term_at(message.match_index) == message.term
+            return (is_open and is_own) or serves_read(message, record.before, flight.source)
+        return False
+
+    def _exchange(self, flights: list[Flight]) -> Iterator[MessageArrow]:
+        """Yield the arrows of a request and its responses. The receiver gets a sign if it has none."""
+        messages, secrecy, origin = (
+            self._messages,
+            self.scope.end.secrecy,
+            self._origin_of(flights[0]),
+        )
+        request = messages.arrow(flights[0], origin, origin)
+        yield request
+        responses = [flight for flight in flights[1:] if shows_message(flight, secrecy)]
+        for flight in responses:
+            yield messages.arrow(flight, self._origin_of(flight), origin)
+        if not secrecy.hides_explanations and secrecy.shows_saving:
+            yield from messages.unsent_responses(request)
+        if request.goal and responses:
+            self._add_answer(request.goal, request, responses[0])
+
+    def _add_answer(self, spot: Spot, request: MessageArrow, response: Flight) -> None:
+        """Show the answer to a heartbeat or a retry, or one for which a recording has no reason."""
+        message = response.message
+        mark = (
+            self._marks.get(spot)
+            or self._maker.mark(spot[0], response)
+            or EventMark(*spot, Kind.DETAIL)
+        )
+        agrees = getattr(message, "success", getattr(message, "vote_granted", None))
+        is_known = agrees is not None and not response.unknown & DECIDING_FIELDS
+        if is_known and all(sign.form in ("symbol", "term") for sign in mark.signs):
+            is_plain = isinstance(message, AppendEntriesResponse) and request.label != STILL_LEADER
+            answer = (
+                LaneSign("yes", "ok" if is_plain else "yes", request.term)
+                if agrees
+                else LaneSign("no", "no")
+            )
+            signs = sorted((*mark.signs, answer), key=lambda sign: sign.form == "term")
+            mark = attrs.evolve(mark, signs=tuple(sign for sign in signs if sign != DOT))
+        self._marks[spot] = mark
+
+    def _origin_of(self, flight: Flight) -> int:
+        """Return the event in which the sender decided, unless something happened while it saved the decision."""
+        decision, sent = decision_of(self.scope.end, flight), flight.cause
+        if decision < 0 or self.scope.section_of(decision) != self.scope.section_of(sent):
+            return sent
+        lanes = self._events[flight.source], self._events[NETWORK]
+        is_direct = all(bisect_right(own, decision) == bisect_right(own, sent) for own in lanes)
+        return decision if is_direct else sent
+
+
+def _content(flight: Flight) -> object:
+    """Return what a retry repeats."""
+    message = flight.message
+    if isinstance(message, AppendEntriesRequest):
+        return message.term, message.entries[-1:] or message.round
+    return message
+
+
+def _is_routine(record: Record) -> bool:
+    """Return whether an event belongs to a heartbeat that changes nothing, and for which no read waits."""
+    if len(record.because) != 1 or record.because[0].reason.id not in HEARTBEAT_IDS:
+        return False
+    role = record.before.server.role if isinstance(record.before, Host) else None
+    return not (kinds_of(record) or (isinstance(role, Leader) and role.tasks.reads))

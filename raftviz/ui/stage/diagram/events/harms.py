@@ -1,0 +1,62 @@
+"""Decide what is red: the harm and a faulty commit, but never a legal commit, deletion or crash."""
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.explain.decisions.decision_replay import compare_with_raft
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.properties.properties import ELECTION_SAFETY
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.quorum_counts import DECIDING_RULES, Counted
+from raftviz.core.sim.units import NEVER
+from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+
+def rivalry_at(scope: DiagramScope, server: int, term: int) -> int:
+    """Return the event that has made a server one of two leaders of a term, or NEVER."""
+    for harm in scope.harms:
+        if harm.property is ELECTION_SAFETY and server in harm.servers:
+            winner = scope.end.branch[harm.event].after
+            if isinstance(winner, Host) and term in (0, winner.server.current_term):
+                return harm.event
+    return NEVER
+
+
+def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
+    """Return a mark with its red signs. If neither a sign nor a title tells the first harm, a note names it."""
+    if not scope.harms:
+        return mark
+    own = [harm for harm in scope.harms if harm.event == mark.number]
+    after = moment_after(scope.end, mark.number + 1)
+
+    def harmed_at(sign: LaneSign) -> int:
+        if sign.kind is Kind.WIN:
+            return rivalry_at(scope, mark.lane, sign.term)
+        is_lost = sign.form == "struck" and any(
+            entry.index in sign.indexes for harm in own for entry in harm.lost
+        )
+        return (
+            mark.number
+            if is_lost or (own and sign.kind is Kind.COMMIT and _is_faulty(after))
+            else NEVER
+        )
+
+    signs = tuple(sign._replace(harmed_at=harmed_at(sign)) for sign in mark.signs)
+    notes = mark.notes
+    is_told = scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.text
+    if own and own[0] is scope.harms[0] and signs == mark.signs and is_told:
+        texts = harm_at(after, own).notes_of(mark.lane)[:1]
+        notes += tuple(LaneNote("harm", text, harmed_at=mark.number) for text in texts)
+    return attrs.evolve(mark, signs=signs, notes=notes)
+
+
+def _is_faulty(after: Moment) -> bool:
+    """Return whether Raft would not have committed in the last event."""
+    if after.history.is_recording or after.history.own_rules or hides_rules(after):
+        return False
+    raft = compare_with_raft(after)
+    return raft is not None and not raft.wrong_functions.isdisjoint(DECIDING_RULES[Counted.COPIES])

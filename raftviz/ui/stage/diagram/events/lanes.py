@@ -1,0 +1,124 @@
+"""What a lane shows of its server: its term and role along the way, and its role or log at the end."""
+
+from collections.abc import Sequence
+from itertools import pairwise, permutations
+from operator import ne
+from typing import NamedTuple
+
+from raftviz.core.explain.findings.member_changes import change_at, changes_in_log
+from raftviz.core.explain.harms.harm import Harm
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Network
+from raftviz.raft.server import Leader, role_name
+from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text, with_change
+from raftviz.ui.stage.diagram.events.model import NETWORK, TILE_FORMS, Diagram
+from raftviz.ui.stage.diagram.events.tiles import entry_label
+from raftviz.ui.stage.diagram.events.visibility import shown_servers
+from raftviz.ui.stage.model.messages import shown_term
+
+_MOST_PERMUTED = 6
+"""For more servers, trying each order of the lanes would take too long."""
+
+
+class LaneState(NamedTuple):
+    """How a lane looks. A hidden or unknown ``term`` is 0, and such a ``role`` is empty."""
+
+    term: int = 0
+    role: str = ""
+    is_up: bool = True
+    leads: bool = False
+
+
+def lane_state(moment: Moment, lane: int, count: int) -> LaneState | None:
+    """Return the state of a lane after ``count`` events, or None if its server does not exist yet."""
+    host, secrecy = moment.history.part_at(moment.branch, lane, count), moment.secrecy
+    if not isinstance(host, Host):
+        return None
+    term = shown_term(host) if secrecy.shows_terms else 0
+    if not host.is_up and "status" not in host.unknown:
+        return LaneState(term, host.status_word, is_up=False)
+    if "role" in host.unknown or not secrecy.shows("roles"):
+        return LaneState(term)
+    return LaneState(term, role_name(host.server), leads=isinstance(host.server.role, Leader))
+
+
+def lanes_in_order(diagrams: Sequence[Diagram]) -> list[int]:
+    """Return the lanes in the order that needs the fewest tears, so that the servers of a side are neighbors."""
+    lanes = sorted({lane for diagram in diagrams for lane in shown_servers(diagram.scope)})
+    partitions: dict[object, Network] = {}
+    for diagram in diagrams:
+        end, changes = (
+            diagram.scope.end,
+            (it.number + 1 for it in diagram.marks if it.lane == NETWORK),
+        )
+        networks = (
+            end.history.network_at(end.branch, count) for count in (diagram.since, *changes)
+        )
+        partitions |= {network.groups: network for network in networks if network.groups}
+    sides = {
+        lane: [
+            min(other for other in lanes if other == lane or not it.is_parted(lane, other))
+            for it in partitions.values()
+        ]
+        for lane in lanes
+    }
+
+    def tears(order: Sequence[int]) -> int:
+        return sum(sum(map(ne, sides[upper], sides[lower])) for upper, lower in pairwise(order))
+
+    if len(partitions) > 1 and len(lanes) <= _MOST_PERMUTED:
+        return [*min(permutations(lanes), key=tears)]
+    return sorted(lanes, key=lambda lane: sides[lane][::-1])
+
+
+def longest_text(diagrams: Sequence[Diagram], columns: range) -> str:
+    """Return the longest text among the tiles at the ends of the lanes."""
+    texts = (
+        entry_label(entry, log, diagram.scope.end)
+        for diagram in diagrams
+        for log in map(shown_log, diagram.scope.end.state.hosts.values())
+        for entry in log.slice(columns.start, columns.stop - 1)
+    )
+    return max(texts, key=len, default="")
+
+
+def log_columns(diagrams: Sequence[Diagram], most: int) -> range:
+    """Return the indexes that the ends of the lanes show. If logs do not matter, there are none."""
+    signs = (sign for diagram in diagrams for mark in diagram.marks for sign in mark.signs)
+    scope = diagrams[0].scope
+    harm = scope.harm
+    wanted = [scope.entry.index] if scope.entry else [index for _, index in harm.tiles | harm.gaps]
+    has_entries = any(sign.form in TILE_FORMS for sign in signs)
+    hosts = [host for diagram in diagrams for host in diagram.scope.end.state.hosts.values()]
+    is_unknown = any("log" in host.unknown for host in hosts)
+    if not (wanted or has_entries) or is_unknown or scope.end.secrecy.hides_cards:
+        return range(0)
+    last = max(shown_log(host).last_index for host in hosts)
+    first = max(1, min([last - most + 1, *wanted]))
+    return range(first, min(first + most, last + 1))
+
+
+def log_tiles(
+    moment: Moment, lane: int, columns: range, harm: Harm, font: int
+) -> dict[int, TileLook]:
+    """Return the tiles at the end of a server's lane, by their indexes."""
+    host, secrecy, tiles = moment.state.hosts[lane], moment.secrecy, {}
+    members = changes_in_log(moment, host)
+    shows_disk = secrecy.shows_saving and bool(host.disk.writes) and "durable" not in host.unknown
+    for entry in shown_log(host).slice(columns[0], columns[-1]):
+        commit: Commitment = "known" if entry.index <= host.server.commit_index else "open"
+        look = TileLook(
+            entry.term if secrecy.shows_terms else 0,
+            tile_text(entry),
+            (font, font),
+            has_term=secrecy.shows_terms,
+            is_no_op=not tile_text(entry),
+            commit=commit
+            if secrecy.shows_known_commits and "commit_index" not in host.unknown
+            else "hidden",
+            is_in_memory=shows_disk and host.disk.durable.log.term_at(entry.index) != entry.term,
+            is_harmed=(lane, entry.index) in harm.tiles,
+        )
+        tiles[entry.index] = with_change(look, change_at(members, entry.index))
+    return tiles

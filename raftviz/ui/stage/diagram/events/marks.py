@@ -1,0 +1,269 @@
+"""Turn the changes of an event into one mark: its signs on the lane, and the notes beside them."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.wordings.change_words import (
+    APPOINTED_LABEL,
+    IGNORED_LABEL,
+    INTERRUPTED_LABEL,
+    LABELS,
+    LABELS_OF_DECISIONS,
+    MISSING_LABELS,
+    SAVED,
+    UNSAVED,
+    UNSAVED_LABEL,
+)
+from raftviz.core.explain.wordings.count_text import saving_words
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.fault_reasons import APPOINTED
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight, Network
+from raftviz.core.sim.moment_counts import event_counts
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.raft.server import Leader
+from raftviz.ui.stage.diagram.events.clients import ClientNotes
+from raftviz.ui.stage.diagram.events.contrast import (
+    change_label,
+    decision_labels,
+    is_refused_action,
+)
+from raftviz.ui.stage.diagram.events.counts import count_words
+from raftviz.ui.stage.diagram.events.faults import network_mark
+from raftviz.ui.stage.diagram.events.harms import with_harm
+from raftviz.ui.stage.diagram.events.model import DOT, EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.tiles import changed_tiles, entry_label
+from raftviz.ui.stage.diagram.events.visibility import shown_kinds
+from raftviz.ui.stage.model.messages import shown_term
+
+ELECTIONS = Kind.ELECTION, Kind.PRE_ELECTION
+REFUSALS = Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION, Kind.REDIRECT
+
+WITH_SYMBOL = {*INTERRUPTIONS, *SAVES, *ELECTIONS, Kind.WIN, Kind.STEP_DOWN, Kind.COMMIT}
+
+_WITH_WORDS = {
+    *INTERRUPTIONS, *SAVES, Kind.WIN, Kind.STEP_DOWN, Kind.COMMIT, Kind.GIVE_UP,
+    Kind.LOST_VOTE, Kind.KEPT_VOTE, Kind.DECISION, Kind.KNOWN_COMMIT, Kind.ELECTION, Kind.REDIRECT,
+}  # fmt: skip
+"""The signs of the other changes speak for themselves."""
+
+_MARKED = {
+    *WITH_SYMBOL, *_WITH_WORDS, *REFUSALS, Kind.VOTE, Kind.REPEATED_VOTE, Kind.PRE_VOTE, Kind.APPEND,
+    Kind.COPY, Kind.DELETION, Kind.INSTALL, Kind.SNAPSHOT, Kind.STOP_ASKING, Kind.TERM, Kind.LOST_TERM,
+}  # fmt: skip
+
+_HINTS = {
+    Kind.DELETION: LABELS[Kind.DELETION],
+    **dict.fromkeys(ELECTIONS, LABELS[Kind.PRE_ELECTION]),
+}
+
+_COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
+
+
+class MarkMaker:
+    """Makes the marks of a scope."""
+
+    def __init__(self, scope: DiagramScope) -> None:
+        self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
+        self.clients = ClientNotes(scope)
+
+    def mark(self, number: int, response: Flight | None = None) -> EventMark | None:
+        """Return the mark of an event in which a server has sent this ``response``, or None if it needs none."""
+        scope, record = self._scope, self._end.branch[number]
+        before, after = record.before, record.after
+        if not (isinstance(before, Host) and isinstance(after, Host)):
+            return self._mark_without_decision(number, record)
+        changes = [change for change in _in_order(record, number) if self._is_marked(change)]
+        tiles = [*changed_tiles(scope, before, after)]
+        signs = (*self._signs(changes, tiles, self._term(after)),)
+        tickets = self.clients.tickets(number) if Kind.RESPONSE in self._shown else []
+        notes = (
+            *self._words(number, changes, response),
+            *tickets,
+            *self.clients.requests(number, has_tile=record.has(why.LEADER_APPENDS, why.GATHER)),
+        )
+        kind = min((change.kind for change in changes), default=Kind.DETAIL)
+        is_result = bool(tickets) or any(map(_is_result, changes))
+        mark = with_harm(
+            EventMark(number, after.id, kind, signs or (DOT,), notes, is_result), scope
+        )
+        is_needed = kind is Kind.STOP_ASKING or number in (scope.focus, scope.awaited)
+        return mark if signs or mark.notes or is_needed else None
+
+    def _words(
+        self, number: int, changes: Sequence[Change], response: Flight | None
+    ) -> Iterator[LaneNote]:
+        """Yield what the signs of an event do not say: its results with their counts, and its reasons."""
+        scope, record = self._scope, self._end.branch[number]
+        assert isinstance(record.after, Host)
+        is_result = any(map(_is_result, changes))
+        counts = event_counts(moment_after(self._end, number + 1), record) if is_result else {}
+        labels = {it.kind: self._label(it, counts) for it in changes if it.kind in _WITH_WORDS}
+        labels |= {
+            it.kind: scope.words_of(response).reason
+            for it in changes
+            if response and it.kind in REFUSALS
+        }
+        if Kind.DECISION in self._shown and _is_too_old_for_reads(record):
+            labels[Kind.DECISION] = IGNORED_LABEL
+        told = (
+            decision_labels(scope, labels, self._shown)
+            if number == scope.focus
+            else labels.values()
+        )
+        if words := ", ".join(dict.fromkeys(filter(None, told))):
+            votes = count_words(counts.get(Counted.VOTES), scope)
+            short = f"wins: {votes}" if votes and words == labels.get(Kind.WIN) else ""
+            yield LaneNote("words", words, self._term(record.after) * is_result, short=short)
+        elif not (is_result or record.has(extensions.TAKE_OVER)):
+            yield from (LaneNote("hint", _HINTS[it.kind]) for it in changes if it.kind in _HINTS)
+        if number == scope.focus and scope.values:
+            yield LaneNote("values", scope.values)
+
+    def _mark_without_decision(self, number: int, record: Record) -> EventMark | None:
+        scope, before, after = self._scope, record.before, record.after
+        if isinstance(after, Host):
+            start = LaneSign("symbol", kind=Kind.RESTART)
+            return EventMark(
+                number, after.id, Kind.DETAIL, (start,), (LaneNote("words", "starts"),)
+            )
+        if number == scope.focus and scope.instead and is_refused_action(record):
+            words = "".join(decision_labels(scope, {}, self._shown))
+            notes = (LaneNote("words", words),) if words else ()
+            return EventMark(number, scope.instead[0].record.part, Kind.DETAIL, notes=notes)
+        if isinstance(before, Network) and isinstance(after, Network):
+            return network_mark(number, before, after, self._end.naming)
+        return self.clients.loss(number) if Kind.RESPONSE in self._shown else None
+
+    def _term(self, host: Host) -> int:
+        return shown_term(host) * self._end.secrecy.shows_terms
+
+    def _is_marked(self, change: Change) -> bool:
+        kind, scope = change.kind, self._scope
+        if kind not in self._shown or kind not in _MARKED:
+            return False
+        if kind is Kind.DECISION:
+            reason = change.because and change.because.reason
+            is_secret = reason is why.HOLD_COMMIT and Kind.COMMIT not in self._shown
+            is_idle = reason is why.IGNORE_REJECTION and change.number != scope.focus
+            return reason in LABELS_OF_DECISIONS and not (is_secret or is_idle)
+        if kind in SAVES:
+            return scope.shows_disks and kind is not Kind.SAVED_TERM
+        if kind is Kind.KNOWN_COMMIT:
+            is_harm = any(harm.event == change.number for harm in scope.harms)
+            responds = any(flight.target < 0 for flight in change.record.flights)
+            return responds or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
+        if kind is Kind.REJECTION and scope.entry:
+            return not change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
+        return not change.entries or any(map(scope.follows, change.entries))
+
+    def _signs(self, changes: Sequence[Change], tiles: list[LaneSign], term: int) -> list[LaneSign]:
+        """Return the symbols of changes in their order, the server's answer, its tiles, and its new term."""
+        signs, kinds = list[LaneSign](), {change.kind for change in changes}
+        for change in changes:
+            if change.kind in WITH_SYMBOL:
+                signs.append(LaneSign("symbol", term=term, kind=change.kind))
+            elif change.kind is Kind.APPEND:
+                signs, tiles = signs + tiles, []
+        if kinds.intersection(REFUSALS):
+            signs.append(LaneSign("no", "no"))
+        elif kinds & {Kind.VOTE, Kind.REPEATED_VOTE}:
+            signs.append(LaneSign("yes", "yes", term))
+        elif Kind.PRE_VOTE in kinds:
+            signs.append(LaneSign("yes", "would"))
+        signs += tiles
+        if kinds & {Kind.TERM, Kind.LOST_TERM}:
+            signs = [*(signs or [DOT]), LaneSign("term", f"t{term}", term)]
+        return signs
+
+    def _label(self, change: Change, counts: dict[Counted, QuorumCount]) -> str:
+        kind, reason = change.kind, change.because and change.because.reason
+        what = Counted.READ if reason is extensions.ANSWER_READS else _COUNTED.get(kind)
+        count = count_words(counts.get(what) if what else None, self._scope)
+        if reason is why.HOLD_COMMIT:
+            copies = count_words(counts.get(Counted.COPIES), self._scope)
+            is_old = (held := counts.get(Counted.COPIES)) and not held.is_changed
+            return (
+                f"{copies}, but old term"
+                if copies and is_old and self._end.secrecy.shows_terms
+                else MISSING_LABELS[Kind.COMMIT]
+            )
+        if kind is Kind.ELECTION:
+            return count
+        if kind is Kind.COMMIT:
+            log = change.server.log
+            is_last = change.value >= log.last_index and change.number != self._scope.focus
+            words = (
+                "commits"
+                if is_last or self._end.secrecy.hides_cards
+                else f"commits {entry_label(change.entries[-1], log, self._end)}"
+            )
+        else:
+            words = change_label(self._template(change), change, self._end)
+        return ": ".join(filter(None, (words, count)))
+
+    def _template(self, change: Change) -> str:
+        kind, record = change.kind, change.record
+        assert isinstance(record.before, Host)
+        if kind is Kind.WIN and record.has(APPOINTED):
+            return APPOINTED_LABEL
+        has_led = (
+            isinstance(record.before.server.role, Leader) and not self._end.history.is_recording
+        )
+        if kind is Kind.WIN and has_led and not record.has(why.WIN_ELECTION):
+            return MISSING_LABELS[Kind.STEP_DOWN]
+        if kind is Kind.CRASH and record.before.disk.writes and self._shown >= SAVES:
+            return INTERRUPTED_LABEL
+        if kind in SAVES - {Kind.FINISHED_WRITE}:
+            outcome = saving_words(change, moment_after(self._end, change.number + 1), record.part)
+            return {SAVED: LABELS[kind], UNSAVED: UNSAVED_LABEL}.get(
+                outcome, LABELS[Kind.FINISHED_WRITE]
+            )
+        if change.because and Kind.DECISION in self._shown:
+            return LABELS_OF_DECISIONS.get(change.because.reason, LABELS.get(kind, ""))
+        return LABELS.get(kind, "")
+
+
+def _in_order(record: Record, number: int) -> list[Change]:
+    """Return the changes of an event. A removed leader steps down after its commit, and each timeout counts."""
+    changes = changes_of(record, number)
+    if record.has(extensions.LEAVE_CLUSTER):
+        changes.sort(key=lambda change: change.kind is Kind.STEP_DOWN)
+    return [
+        replace(change, kind=Kind.PRE_ELECTION)
+        if change.because and change.because.reason is extensions.ASK_PRE_VOTES
+        else change
+        for change in changes
+    ]
+
+
+def _is_result(change: Change) -> bool:
+    reasons = why.HOLD_COMMIT, extensions.START_AFTER_PRE_VOTES, extensions.ANSWER_READS
+    return change.kind in (Kind.WIN, Kind.COMMIT) or change.record.has(*reasons)
+
+
+def _is_too_old_for_reads(record: Record) -> bool:
+    """Return whether a delayed response has had no effect, because its heartbeat was sent before all waiting reads."""
+    event, before, after = record.event, record.before, record.after
+    if not (isinstance(event, Delivered) and isinstance(before, Host) and isinstance(after, Host)):
+        return False
+    message, old, new = event.flight.message, before.server.role, after.server.role
+    if event.waits or not (isinstance(old, Leader) and isinstance(new, Leader) and old.tasks.reads):
+        return False
+    return (
+        isinstance(message, AppendEntriesResponse)
+        and message.success
+        and event.flight.since_us >= 0
+        and message.round < old.tasks.reads[0].round
+        and (new.tasks.reads, new.match_index) == (old.tasks.reads, old.match_index)
+    )

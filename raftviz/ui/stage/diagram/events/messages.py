@@ -1,0 +1,180 @@
+"""Follow the messages between servers: where each begins and ends, and which request it answers."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.raft import messages as raft
+from raftviz.raft.server import Leader
+from raftviz.ui.stage.diagram.events.model import Fate, MessageArrow
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.tiles import entry_label
+
+RESPONSES = (
+    raft.AppendEntriesResponse,
+    raft.InstallSnapshotResponse,
+    raft.PreVoteResponse,
+    raft.RequestVoteResponse,
+)
+
+DELAYED, DUPLICATE = "delayed", "duplicate"
+NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waits for the disk"
+COPY, STILL_LEADER = "copy", "leader?"
+
+
+def ended_flight(record: Record) -> Flight | None:
+    """Return the message that was handled or lost in an event, if its sending is known."""
+    match record.event:
+        case Delivered(flight=flight, waits=False) | Lost(flight=flight) if flight.cause >= 0:
+            return flight
+    return None
+
+
+def serves_read(message: raft.Message, leader: Part | None, follower: int) -> bool:
+    """Return whether a read waits at a leader for a heartbeat to this follower, or for its response."""
+    role = leader.server.role if isinstance(leader, Host) else None
+    if not (isinstance(role, Leader) and role.tasks.reads):
+        return False
+    confirmed, sent = role.tasks.confirmed.get(follower, 0), getattr(message, "round", 0)
+    return any(confirmed < read.round <= sent for read in role.tasks.reads)
+
+
+class MessageIndex:
+    """The messages between servers that were on their way in a scope, from the event ``since`` on."""
+
+    def __init__(self, scope: DiagramScope, since: int) -> None:
+        self._scope, self._end, self._branch = scope, scope.end, scope.end.branch
+        self.endings: dict[int, int] = {}
+        """For the id of each message, the event in which it was handled or lost."""
+        self._held_at: dict[int, int] = {}
+        flights = {**self._branch.flights(since)}
+        for number, record in enumerate(self._branch.records(since, scope.end.count), since):
+            for flight in record.flights:
+                flights[flight.id] = flight
+                if isinstance(flight, HeldFlight):
+                    self._held_at.setdefault(flight.id, number)
+            if ended := ended_flight(record):
+                flights[ended.id], self.endings[ended.id] = ended, number
+        self.openers: list[Flight] = []
+        """The requests, and the responses to requests that arrived before ``since``, in order."""
+        self._responses = defaultdict[int, list[Flight]](list)
+        self._originals: dict[object, int] = {}
+        for _, flight in sorted(flights.items()):
+            if min(flight.source, flight.target) > 0 and flight.cause >= 0:
+                self._add(flight, since)
+
+    def _add(self, flight: Flight, since: int) -> None:
+        self._originals.setdefault(_identity(flight), flight.id)
+        arrival = decision_of(self._end, flight) if isinstance(flight.message, RESPONSES) else -1
+        request = ended_flight(self._branch[arrival]) if arrival >= since else None
+        is_answer = request and request.source == flight.target
+        (self._responses[arrival] if is_answer else self.openers).append(flight)
+
+    def responses(self, request: Flight) -> list[Flight]:
+        """Return the response to a request, with its duplicates."""
+        return self._responses.get(self.endings.get(request.id, -1), [])
+
+    def note_of(self, flight: Flight) -> tuple[str, int]:
+        """Return whether a message was duplicated or delayed, and the event from which on this is known."""
+        end, last = self.endings.get(flight.id), self._end.count - 1
+        if self._originals[_identity(flight)] != flight.id:
+            return DUPLICATE, max(flight.cause, min(flight.id // FLIGHTS_PER_EVENT, last))
+        is_late = isinstance(flight, HeldFlight) if end is None else self._is_delayed(flight, end)
+        return (DELAYED, self._held_at.get(flight.id, end or last)) if is_late else ("", -1)
+
+    def _is_delayed(self, flight: Flight, end: int) -> bool:
+        """Return whether a message was overtaken by a move, or was unusually slow."""
+        if self._end.history.is_recording and flight.since_us < 0:
+            return False  # The usual latency is unknown.
+        network = self._end.history.network_at(self._branch, end)
+        if network.is_whiteboard:
+            return flight.since_us >= 0 and any(self._branch.act_numbers(flight.cause + 1, end - 1))
+        slowest_us = network.quality_of(flight.source, flight.target).latency_us[1]
+        return self._branch[end].time_us - flight.sent_us > 2 * slowest_us
+
+    def arrow(self, flight: Flight, origin: int, broadcast: int) -> MessageArrow:
+        """Return the arrow of a message."""
+        end = self.endings.get(flight.id)
+        fate: Fate = "flying"
+        match None if end is None else self._branch[end].event:
+            case Lost(why="untold"):
+                end = None
+            case Lost():
+                fate = "lost"
+            case Delivered():
+                fate = "arrived"
+        is_response, term = isinstance(flight.message, RESPONSES), self._term_of(flight)
+        label = self._label(flight, term, end if fate == "arrived" else None)
+        return MessageArrow(
+            flight, origin, end, fate, broadcast, is_response, label, term, *self.note_of(flight)
+        )
+
+    def _term_of(self, flight: Flight) -> int:
+        is_known = self._end.secrecy.shows_terms and "term" not in flight.unknown
+        return getattr(flight.message, "term", 0) if is_known else 0
+
+    def _label(self, flight: Flight, term: int, arrival: int | None) -> str:
+        """Return what a message says. It names its term if it asks for votes, or if this term is over."""
+        words, message = self._scope.words_of(flight), flight.message
+        if words.is_refusal_by_term and term:
+            return f"no, t{term}"
+        label, sender = words.label, self._branch[flight.cause].after
+        if words.entries and isinstance(sender, Host):
+            label = f"{COPY} {entry_label(words.entries[-1], sender.server.log, self._end)}"
+            label = COPY if words.entries[1:] else label
+        elif isinstance(message, raft.AppendEntriesResponse) and words.label.startswith("#"):
+            label = "stored"
+        elif words.is_routine and serves_read(message, sender, flight.target):
+            label = STILL_LEADER
+        receiver = None if arrival is None else self._branch[arrival].before
+        is_stale = isinstance(receiver, Host) and receiver.server.current_term > term
+        names_term = term and (is_stale or isinstance(message, raft.RequestVoteRequest))
+        return f"{label}{'' if label.endswith('?') else ','} t{term}" if names_term else label
+
+    def unsent_responses(self, request: MessageArrow) -> Iterator[MessageArrow]:
+        """Yield a stub for the response to a request if it has never left the receiver's disk."""
+        if request.end is None or request.is_response or self.responses(request.flight):
+            return
+        (asker, me), record = request.lanes, self._branch[request.end]
+        had = [*map(id, _waiting(record.before, asker))]
+        for message in (new for new in _waiting(record.after, asker) if id(new) not in had):
+            later = enumerate(self._branch.records(request.end, self._end.count), request.end)
+            own = ((number, event.after) for number, event in later if event.part == me)
+            gone = next((at for at, host in own if message not in _waiting(host, asker)), -1)
+            flight = Flight(-1 - request.flight.id, me, asker, message, request.end, 0, 0)
+            is_slow = self._end.time_us - record.time_us > self._end.network.quality.latency_us[0]
+            if gone >= 0 or is_slow or self._scope.shows_disks:
+                yield self.stub(flight, WAITS_FOR_DISK if gone < 0 else NEVER_SENT, gone)
+
+    def stub(self, flight: Flight, note: str, noted_at: int = -1) -> MessageArrow:
+        """Return the arrow of a response that was not sent."""
+        term, origin = self._term_of(flight), flight.cause
+        label = self._label(flight, term, None)
+        return MessageArrow(
+            flight,
+            origin,
+            None,
+            "unsent",
+            origin,
+            is_response=True,
+            label=label,
+            term=term,
+            note=note,
+            noted_at=noted_at,
+        )
+
+
+def _identity(flight: Flight) -> object:
+    """Return a value that only a message and its duplicates share."""
+    return flight.cause, flight.target, id(flight.message)
+
+
+def _waiting(host: object, target: int) -> list[raft.Message]:
+    """Return the responses to a server that wait for the disk of a host."""
+    writes = host.disk.writes if isinstance(host, Host) else ()
+    messages = (message for write in writes for to, message in write.messages if to == target)
+    return [message for message in messages if isinstance(message, RESPONSES)]

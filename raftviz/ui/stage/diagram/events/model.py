@@ -1,0 +1,154 @@
+"""What a diagram consists of. Events are given by their numbers, and lanes by those of their servers."""
+
+from collections.abc import Mapping
+from typing import Literal, NamedTuple
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+NETWORK = 0
+"""Stands for the lane of a partition, a cut or a healing, whose mark is a line across all lanes."""
+
+SHORTFALL = Kind.CONFIRMATION
+"""The kind of the mark that ends a broadcast with too few responses."""
+
+Spot = tuple[int, int]
+"""An event and a lane."""
+
+SignForm = Literal[
+    "symbol", "yes", "no", "tile", "unsaved", "struck", "snapshot", "gap", "term", "fact"
+]
+TILE_FORMS = "tile", "unsaved", "struck", "snapshot"
+
+
+class LaneSign(NamedTuple):
+    """A thing on a lane, in the color of a ``term``. It is red from the event ``harmed_at`` on."""
+
+    form: SignForm
+    text: str = ""
+    term: int = 0
+    kind: Kind = Kind.DETAIL
+    """Which symbol it is."""
+    indexes: range = range(0)
+    """The entries for which a tile, a snapshot or a gap stands."""
+    harmed_at: int = NEVER
+
+
+DOT = LaneSign("symbol")
+
+
+class LaneNote(NamedTuple):
+    """A text beside a lane. A ``hint`` only names a sign, so it stands only where there is room."""
+
+    form: Literal["words", "hint", "token", "reply", "request", "ticket", "values", "harm"]
+    text: str
+    term: int = 0
+    harmed_at: int = NEVER
+    short: str = ""
+    """What a tight diagram says instead, because a token or a sign nearby has the rest."""
+
+    @property
+    def shortened(self) -> "LaneNote":
+        """The note for a tight diagram."""
+        return self._replace(text=self.short or self.text)
+
+
+@attrs.frozen
+class EventMark:
+    """What an event has done on a lane: a row of signs, with notes beside them. ``kind`` is the main change."""
+
+    number: int
+    lane: int
+    kind: Kind
+    signs: tuple[LaneSign, ...] = (DOT,)
+    notes: tuple[LaneNote, ...] = ()
+    is_result: bool = False
+    """Whether it follows from counted responses, as a win or a ticket does."""
+
+    @property
+    def spot(self) -> Spot:
+        """Its event and its lane."""
+        return self.number, self.lane
+
+    @property
+    def words(self) -> str:
+        """What the mark says about its server."""
+        return next((note.text for note in self.notes if note.form == "words"), "")
+
+
+Fate = Literal["arrived", "lost", "flying", "unsent"]
+
+
+@attrs.frozen(eq=False)
+class MessageArrow:
+    """A message between servers, from the event ``origin`` to the event ``end``, in which it arrived or was lost.
+
+    Where disks do not matter, a message that has only waited for a write begins at the sender's decision.
+    """
+
+    flight: Flight
+    origin: int
+    end: int | None
+    fate: Fate
+    broadcast: int
+    """The ``origin`` of the request."""
+    is_response: bool
+    label: str
+    """What the message says."""
+    term: int
+    note: str = ""
+    """What has happened to the message on its way, such as “delayed”."""
+    noted_at: int = -1
+    """The event that makes the ``note`` true. A growing diagram must not tell it earlier."""
+
+    @property
+    def lanes(self) -> tuple[int, int]:
+        """The lanes of the sender and the receiver."""
+        return self.flight.source, self.flight.target
+
+    def token(self, since: int) -> LaneNote:
+        """Return what stands on the arrow. If a response begins at its sign, it need not repeat this sign."""
+        note = self.note or ("on its way" if self.fate == "flying" else "")
+        label = "" if self.is_response and note and self.broadcast >= since else self.label
+        text = ", ".join(filter(None, (label, note)))
+        return LaneNote("reply" if self.is_response else "token", text, self.term)
+
+    @property
+    def start(self) -> Spot:
+        """Where the arrow begins."""
+        return self.origin, self.flight.source
+
+    @property
+    def goal(self) -> Spot | None:
+        """Where the arrow has its head or its cross."""
+        return None if self.end is None else (self.end, self.flight.target)
+
+
+@attrs.frozen
+class Diagram:
+    """All that happened in a scope from the event ``since`` on. ``starts`` has each lane's state before it."""
+
+    scope: DiagramScope
+    since: int
+    starts: Mapping[int, EventMark]
+    marks: tuple[EventMark, ...]
+    arrows: tuple[MessageArrow, ...]
+    is_cut: bool = False
+    """Whether the diagram begins later than its scope."""
+    joins_elections: bool = False
+
+    @property
+    def spots(self) -> list[Spot]:
+        """The places of all marks and of the ends of all arrows, in order."""
+        ends = (spot for arrow in self.arrows for spot in (arrow.start, arrow.goal) if spot)
+        branch, spots = self.scope.end.branch, {*(mark.spot for mark in self.marks), *ends}
+        goals = {arrow.goal for arrow in self.arrows}
+        # A count that stays short follows the last message of its broadcast, in the same event.
+        return sorted(
+            (spot for spot in spots if spot[0] >= self.since),
+            key=lambda spot: (spot[0], spot not in goals, spot[1] != branch[spot[0]].part, spot[1]),
+        )

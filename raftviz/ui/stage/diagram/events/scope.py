@@ -1,0 +1,90 @@
+"""What a diagram is about. Events are given by their numbers."""
+
+from bisect import bisect_right
+from functools import cached_property
+
+import attrs
+
+from raftviz.core.changes.change import Change
+from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.harms.harm import NO_HARM, Harm
+from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
+from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.log import Entry
+
+
+@attrs.frozen
+class DiagramScope:
+    """The events from ``first`` up to the moment ``end``, whose secrecy applies."""
+
+    end: Moment
+    first: int = 0
+    violations: tuple[Violation, ...] = ()
+    past: int = NEVER
+    """If there is room, the diagram begins at this earlier event, which explains the ``focus``."""
+    servers: frozenset[int] = frozenset()
+    """If there are any, only these servers have lanes."""
+    entry: Entry | None = None
+    """An entry to follow. Only it and its rivals at the same index get tiles."""
+    stops: tuple[int, ...] = ()
+    """In a story, the number of events before its first sentence, and after each sentence."""
+    numbers: tuple[str, ...] = ()
+    """The numbers of these sentences, unless they are simply counted."""
+    focus: int | None = None
+    """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
+    focus_words: str = ""
+    awaited: int | None = None
+    """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
+    delay_words: str = ""
+    """What this bracket says instead, for example because times on the whiteboard mean nothing."""
+    you: int = 0
+    shows_disks: bool = False
+    other_end: Moment | None = None
+    """The end of the compared run."""
+    unsent: tuple[Flight, ...] = ()
+    """The responses that only the compared run has sent at the ``focus``."""
+    instead: tuple[Change, ...] | None = None
+    """What the compared run has changed at the ``focus``."""
+    values: str = ""
+    """The values of the step in which the two runs decide differently at the ``focus``."""
+    title: str = ""
+    text: str = ""
+    tone: str = ""
+    """``broken``, ``good``, or another word for a neutral ``text``."""
+
+    @cached_property
+    def harm(self) -> Harm:
+        """What is red at the ``end``."""
+        return NO_HARM if self.end.secrecy.hides_harm else harm_at(self.end, self.violations)
+
+    @cached_property
+    def harms(self) -> list[Violation]:
+        """The violations that can be red."""
+        violations = () if self.end.secrecy.hides_harm else harmful(self.violations)
+        return [violation for violation in violations if violation.event < self.end.count]
+
+    def is_focus(self, number: int, lane: int) -> bool:
+        """Return whether a spot has the decision. Another lane can have a count at the same event."""
+        return number == self.focus and self.end.branch[number].part in (0, lane)
+
+    def follows(self, entry: Entry) -> bool:
+        """Return whether an entry gets tiles."""
+        return self.entry is None or entry.index == self.entry.index
+
+    def until(self, present: Moment) -> "DiagramScope":
+        """Return this scope up to an earlier moment, or with another secrecy."""
+        return self if present is self.end else attrs.evolve(self, end=present)
+
+    def words_of(self, flight: Flight) -> MessageWords:
+        """Return what a message says. Only the run that has sent a response knows its reason."""
+        moment, secrecy = self.end, self.end.secrecy
+        if self.other_end and flight in self.unsent:
+            moment = attrs.evolve(self.other_end, secrecy=secrecy)
+        return stage_words(moment, flight, has_terms=secrecy.shows_terms)
+
+    def section_of(self, number: int) -> int:
+        """Return the number of the sentence that tells an event, or 0 for the time before the story."""
+        return bisect_right(self.stops[:-1], number)

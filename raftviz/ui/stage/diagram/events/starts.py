@@ -1,0 +1,107 @@
+"""The state with which each lane starts. It is the evidence for all that happened before the diagram."""
+
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.explain.findings.member_changes import members_after
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.moment_counts import counts_at
+from raftviz.core.sim.quorum_counts import Counted
+from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.server import Candidate, Follower
+from raftviz.ui.stage.diagram.events.clients import ClientNotes
+from raftviz.ui.stage.diagram.events.counts import shows_count
+from raftviz.ui.stage.diagram.events.faults import network_mark
+from raftviz.ui.stage.diagram.events.harms import rivalry_at
+from raftviz.ui.stage.diagram.events.lanes import lane_state
+from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneSign, MessageArrow
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.tiles import shows_log, starting_tiles
+from raftviz.ui.stage.diagram.events.visibility import shown_kinds, shown_servers
+
+_AGREED = {Counted.PRE_VOTES: "would vote {}", Counted.READ: "confirmed {}"}
+
+
+def starting_marks(
+    scope: DiagramScope, since: int, arrows: Sequence[MessageArrow], clients: ClientNotes
+) -> dict[int, EventMark]:
+    """Return a mark for each lane before the event ``since``. It has the torn tickets that its server has sent."""
+    start, marks = moment_after(scope.end, since), dict[int, EventMark]()
+    hosts = [host for host in start.state.hosts.values() if host.id in shown_servers(scope)]
+    logs = [log for log in map(shown_log, hosts) if log.last_index]
+    shared = min((log.last_common_index(logs[0]) for log in logs), default=0)
+    if len({log.term_at(shared) for log in logs} - {None}) > 1:  # A snapshot hides a conflict.
+        shared -= 1
+    # If all logs are equal, their last entry keeps its tiles. The next commit can be about it.
+    folded = shared - all(log.last_index == shared for log in logs) if shared > 1 else 0
+    torn = [flight for flight in clients.torn.values() if flight.cause < since]
+    agreements = [*_agreements(start, arrows)]
+    for host in hosts:
+        signs = (
+            *starting_tiles(scope, host, folded),
+            *_role_signs(scope, start, host),
+            *(LaneSign("fact", text) for lane, text in agreements if lane == host.id),
+        )
+        sent = (flight for flight in torn if flight.source == host.id)
+        tickets = map(clients.ticket, sent) if Kind.RESPONSE in shown_kinds(start) else ()
+        marks[host.id] = EventMark(since - 1, host.id, Kind.DETAIL, signs, tuple(tickets))
+    uncut = attrs.evolve(start.network, cuts=frozenset())
+    if hosts[1:] and (cuts := network_mark(since - 1, uncut, start.network, start.naming)):
+        marks[NETWORK] = cuts
+    return marks
+
+
+def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[LaneSign]:
+    state = lane_state(start, host.id, start.count)
+    assert state is not None
+    if state.leads:
+        harmed_at = rivalry_at(scope, host.id, host.server.current_term)
+        yield LaneSign("symbol", term=state.term, kind=Kind.WIN, harmed_at=harmed_at)
+    if state.term:
+        yield LaneSign("term", f"t{state.term}", state.term)
+    if (
+        state.role
+        and not state.leads
+        and not (state.is_up and isinstance(host.server.role, Follower))
+    ):
+        yield LaneSign("fact", state.role)
+    log = host.server.log
+    members = members_after(start, log, log.last_index) if shows_log(start, host) else None
+    if members and not members.has_vote(host.id):
+        yield LaneSign("fact", "no voter")
+
+
+def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple[int, str]]:
+    """Yield the servers that have agreed to an open election or read, each with its words."""
+    hosts, name = start.state.hosts.values(), start.naming.name
+    messages = (arrow.flight.message for arrow in arrows)
+    open_terms = {
+        it.term for it in messages if isinstance(it, RequestVoteRequest | RequestVoteResponse)
+    }
+    open_terms |= {
+        host.server.current_term for host in hosts if isinstance(host.server.role, Candidate)
+    }
+    votes = {
+        (host.id, host.server.voted_for)
+        for host in hosts
+        if host.server.current_term in open_terms
+        and host.server.voted_for
+        and "voted_for" not in host.unknown
+    }
+    for host in hosts:
+        for what, count in counts_at(start, host).items():
+            others = [server for server in count.agreed if server != host.id]
+            if what is Counted.VOTES:
+                votes.update((voter, host.id) for voter in others)
+            elif what in _AGREED and shows_count(what, start):
+                yield from ((server, _AGREED[what].format(name(host.id))) for server in others)
+    if shows_count(Counted.VOTES, start):
+        yield from (
+            (voter, f"voted {name(vote)}")
+            for voter, vote in sorted(votes)
+            if vote and voter != vote
+        )

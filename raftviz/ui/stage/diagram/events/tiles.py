@@ -1,0 +1,94 @@
+"""Turn logs and their changes into signs. Replaying the signs of a lane gives the log of its server."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from raftviz.core.explain.findings.member_changes import change_between, members_after
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.raft.log import Entry, Log
+from raftviz.system.text_rules import elided
+from raftviz.ui.base.theme.entry_tile import NO_OP, tile_text
+from raftviz.ui.stage.diagram.events.model import LaneSign, SignForm
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+_LONGEST_TEXT = 9
+
+_MOST_SINGLE = 3
+"""If a row has more entries, those of one term share a tile."""
+
+_MOST_AT_START = 4
+"""At the start of a lane, a gap stands for the tiles before this number of last ones."""
+
+_COMPARED_ENTRIES = 20
+"""A bug can replace an entry and keep the later ones, so this number of last entries is compared one by one."""
+
+
+def shows_log(moment: Moment, host: Host) -> bool:
+    """Return whether the log of a server is known, and may be seen."""
+    return not moment.secrecy.hides_cards and host.unknown.isdisjoint(("log", "entries"))
+
+
+def entry_label(entry: Entry, log: Log, moment: Moment) -> str:
+    """Return the text on the small tile of an entry in a log."""
+    if entry.configuration:
+        before = members_after(moment, log, entry.index - 1)
+        return change_between(before, entry.configuration, entry.index, moment.naming).labels[0]
+    return elided(tile_text(entry), _LONGEST_TEXT) or NO_OP
+
+
+def _tiles(
+    form: SignForm, entries: Sequence[Entry], log: Log, moment: Moment
+) -> Iterator[LaneSign]:
+    def group_of(numbered: tuple[int, Entry]) -> object:
+        place, entry = numbered
+        is_single = len(entries) <= _MOST_SINGLE or entry.configuration
+        return place if is_single else (entry.term, entry.index - place)
+
+    for _, group in groupby(enumerate(entries), group_of):
+        first, *others = (entry for _, entry in group)
+        indexes = range(first.index, first.index + 1 + len(others))
+        text = f"#{indexes[0]}–{indexes[-1]}" if others else entry_label(first, log, moment)
+        yield LaneSign(form, text, first.term * moment.secrecy.shows_terms, indexes=indexes)
+
+
+def _snapshot(log: Log, moment: Moment) -> LaneSign:
+    last = log.snapshot_index
+    term = (log.term_at(last) or 0) * moment.secrecy.shows_terms
+    return LaneSign("snapshot", f"snapshot #{last}", term, indexes=range(1, last + 1))
+
+
+def changed_tiles(scope: DiagramScope, before: Host, after: Host) -> Iterator[LaneSign]:
+    """Yield what an event has deleted from a log, compacted and appended."""
+    old, new, end = shown_log(before), shown_log(after), scope.end
+    if old is new or not (shows_log(end, before) and shows_log(end, after)):
+        return
+    first = max(1, min(old.last_common_index(new) + 1, old.last_index - _COMPARED_ENTRIES))
+    had, has = old.slice(first, old.last_index), new.slice(first, new.last_index)
+    kept = {*had} & {*has}
+    deleted = [entry for entry in had if entry not in kept and entry.index > new.snapshot_index]
+    added = [entry for entry in has if entry not in kept]
+    if new.snapshot_index < old.snapshot_index:
+        yield _snapshot(old, end)._replace(form="struck")
+    yield from _tiles("struck", [*filter(scope.follows, deleted)], old, end)
+    if new.snapshot_index not in (0, old.snapshot_index):
+        yield _snapshot(new, end)
+    is_unsaved = scope.shows_disks and end.secrecy.shows_saving and bool(after.disk.writes)
+    yield from _tiles(
+        "unsaved" if is_unsaved else "tile", [*filter(scope.follows, added)], new, end
+    )
+
+
+def starting_tiles(scope: DiagramScope, host: Host, shared: int) -> Iterator[LaneSign]:
+    """Yield the log with which a lane starts. A gap stands for the ``shared`` first entries."""
+    log, end = shown_log(host), scope.end
+    if not shows_log(end, host):
+        return
+    if log.snapshot_index:
+        yield _snapshot(log, end)
+    tiles = [*_tiles("tile", log.slice(shared + 1, log.last_index), log, end)][-_MOST_AT_START:]
+    if folded := range(
+        log.snapshot_index + 1, tiles[0].indexes[0] if tiles else log.last_index + 1
+    ):
+        yield LaneSign("gap", "…", indexes=folded)
+    yield from tiles

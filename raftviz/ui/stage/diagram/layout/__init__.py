@@ -1,0 +1,1 @@
+"""Which form each broadcast gets, and where things stand."""

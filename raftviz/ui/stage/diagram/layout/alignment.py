@@ -1,0 +1,107 @@
+"""Put the columns of one or two diagrams into one order of time.
+
+Two diagrams share the borders of their sentences, their past, and the events that happen in both.
+"""
+
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+
+from raftviz.ui.stage.diagram.events.model import Diagram
+from raftviz.ui.stage.diagram.layout.folding import Column
+from raftviz.ui.stage.diagram.layout.track import Track
+
+# These lengths are multiples of the text size.
+_STEP, _LEAST_SECTION, _DELAY = 0.8, 1.8, 6
+
+Abreast = dict[int, Column]
+"""The columns that share a position, by the indexes of their diagrams."""
+
+
+def aligned(diagrams: Sequence[Diagram], columns: Sequence[list[Column]]) -> list[list[Abreast]]:
+    """Return the columns of the past and of each sentence, in order."""
+    sections = range(max(1, *(len(diagram.scope.stops) for diagram in diagrams)))
+    parts = [[list[Column]() for _ in diagrams] for _ in sections]
+    for side, diagram in enumerate(diagrams):
+        for column in columns[side]:
+            parts[diagram.scope.section_of(column[0].spot[0])][side].append(column)
+    return [[*_merged(diagrams, part)] for part in parts]
+
+
+def _merged(diagrams: Sequence[Diagram], columns: list[list[Column]]) -> Iterator[Abreast]:
+    if len(diagrams) == 1:
+        yield from ({0: column} for column in columns[0])
+        return
+    scope = diagrams[0].scope
+
+    def time_us(side: int, column: Column) -> int:
+        return diagrams[side].scope.end.branch[column[0].spot[0]].time_us
+
+    def signature(side: int, column: Column) -> object:
+        (number, lane), mark = column[0].spot, column[0].mark
+        if scope.focus is not None and number <= scope.focus:
+            return number, lane
+        if scope.awaited is not None:
+            return side  # A delay is the point, so nothing must seem to happen at the same time.
+        if scope.stops and not column[0].outgoing:
+            return side  # Only broadcasts begin abreast. Their effects differ too much in width.
+        return lane, mark and mark.kind, 0 if scope.stops else time_us(side, column)
+
+    upper, lower = ([signature(side, column) for column in columns[side]] for side in (0, 1))
+    for tag, start, stop, other_start, other_stop in SequenceMatcher(
+        None, upper, lower, autojunk=False
+    ).get_opcodes():
+        above, below = columns[0][start:stop], columns[1][other_start:other_stop]
+        if tag == "equal":
+            yield from (dict(enumerate(pair)) for pair in zip(above, below, strict=True))
+        else:
+            single = [*((1, column) for column in below), *((0, column) for column in above)]
+            yield from (
+                dict([pair])
+                for pair in sorted(single, key=lambda pair: 0 if scope.stops else time_us(*pair))
+            )
+
+
+def sweep(
+    tracks: Sequence[Track],
+    sections: list[list[Abreast]],
+    right: float,
+    font: float,
+    spacing: float,
+) -> list[float] | None:
+    """Place all columns with an extra ``spacing``. Return where each section ends, or None if they pass ``right``."""
+    borders, first = [max(track.edge for track in tracks)], tracks[0].diagram
+    for section, steps in enumerate(sections):
+        for track in tracks:
+            track.border = borders[-1] + 0.3 * font
+        for abreast in steps:
+            x = max(tracks[side].earliest(column, spacing) for side, column in abreast.items())
+            if 0 in abreast and abreast[0][0].spot[0] == first.scope.awaited:
+                x = max(x, _awaited_x(tracks[-1]) + _DELAY * font)
+            while x < right and not _put(tracks, abreast, x):
+                x += _STEP * font
+            if x >= right or any(track.overhang > right for track in tracks):
+                return None
+            for track in () if first.scope.stops else tracks:
+                track.border = x
+        has_number = section > 0 and (bool(steps) or not first.is_cut)
+        least = borders[-1] + _LEAST_SECTION * font * has_number
+        borders.append(max(least, *(track.right + spacing / 2 * bool(steps) for track in tracks)))
+    return borders[1:] if max(borders[-1], *(track.overhang for track in tracks)) <= right else None
+
+
+def _put(tracks: Sequence[Track], abreast: Abreast, x: float) -> bool:
+    attempts = []
+    for side, column in abreast.items():
+        if (placed := tracks[side].attempt(column, x)) is None:
+            return False
+        attempts.append((tracks[side], placed))
+    for track, placed in attempts:
+        track.put(placed)
+    return True
+
+
+def _awaited_x(track: Track) -> float:
+    awaited = track.diagram.scope.awaited
+    return next(
+        (placed.box.x for (number, _), placed in track.placed.items() if number == awaited), 0.0
+    )

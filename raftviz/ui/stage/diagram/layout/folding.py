@@ -1,0 +1,164 @@
+"""Give each broadcast its form, and divide a diagram into columns. A comb is one column."""
+
+from collections import defaultdict
+from collections.abc import Container, Iterator
+from itertools import pairwise
+
+import attrs
+
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import carries_data
+from raftviz.ui.stage.diagram.events.model import (
+    TILE_FORMS,
+    Diagram,
+    EventMark,
+    LaneNote,
+    MessageArrow,
+    Spot,
+)
+
+_MOST_OPEN = 6
+"""The arrows of a broadcast with more requests would not be legible."""
+
+
+@attrs.define(eq=False)
+class Station:
+    """What stands at one spot: a mark, the arrow that ends there, and the arrows that begin there."""
+
+    spot: Spot
+    mark: EventMark | None
+    incoming: MessageArrow | None = None
+    outgoing: list[MessageArrow] = attrs.Factory(list)
+    tokens: dict[MessageArrow, LaneNote] = attrs.Factory(dict)
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether only a message ends here, so that its order among those on other lanes means nothing."""
+        asks = any(not arrow.is_response for arrow in self.outgoing)
+        return self.incoming is not None and not asks and not (self.mark and self.mark.is_result)
+
+
+Column = list[Station]
+"""A station, and the branches of its comb."""
+
+
+def key_broadcasts(diagram: Diagram) -> tuple[set[int], set[int]]:
+    """Return the broadcasts that fold last: the decisive one, and the first one."""
+    focus = diagram.scope.focus
+    decisive = {it.broadcast for it in diagram.arrows if focus is not None and it.end == focus}
+    begun = (arrow.broadcast for arrow in diagram.arrows if arrow.broadcast >= diagram.since)
+    return decisive, {*sorted(begun)[:1]}
+
+
+def _legible(diagram: Diagram) -> dict[int, int]:
+    """Return the broadcasts that can be open, because no other one crosses them before their result.
+
+    Each has the event in which the next broadcast begins. Later responses come too late to count.
+    """
+    arrows = defaultdict[int, list[MessageArrow]](list)
+    for arrow in diagram.arrows:
+        if arrow.end is not None and not arrow.note:
+            arrows[arrow.broadcast].append(arrow)
+    results = {mark.spot for mark in diagram.marks if mark.is_result}
+    legible, busy_until = {}, -1
+    for origin, following in pairwise([*sorted(arrows), NEVER]):
+        own = arrows[origin]
+        requests = [arrow.end or 0 for arrow in own if not arrow.is_response]
+        counted = [arrow.end or 0 for arrow in own if arrow.goal in results]
+        last = max([*requests, min(counted, default=max(arrow.end or 0 for arrow in own))])
+        if busy_until <= origin and last <= following and len(requests) <= _MOST_OPEN:
+            legible[origin] = following
+        busy_until = max([busy_until, *requests])
+    return legible
+
+
+def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool) -> list[Column]:
+    """Return the columns of a diagram in which these broadcasts are open, and all others are folded."""
+    opened = {at: end for at, end in _legible(diagram).items() if at in wanted_open}
+    scope, columns, section = diagram.scope, list[Column](), 0
+    comb: Column = []
+    passed: set[int] = set()  # the lanes that have had an event since the trunk of the comb
+    for station in _stations(diagram, opened, is_tight=is_tight):
+        (number, lane), arrow = station.spot, station.incoming
+        is_plain = station.is_plain and number not in (scope.focus, scope.awaited)
+        if not is_plain or section != scope.section_of(number):
+            comb, passed, section = [station], set(), scope.section_of(number)
+            columns.append(comb)
+            continue
+        assert arrow is not None
+        folds = not (arrow.is_response or arrow.note or arrow.broadcast in opened or lane in passed)
+        if folds and comb and arrow.start == comb[0].spot:
+            comb.append(station)
+        else:
+            columns.append([station])
+        passed.add(lane)
+    return columns
+
+
+def _stations(diagram: Diagram, opened: dict[int, int], *, is_tight: bool) -> Iterator[Station]:
+    marks = {mark.spot: _shortened(mark) if is_tight else mark for mark in diagram.marks}
+    tiled = {
+        mark.spot for mark in diagram.marks if any(sign.form in TILE_FORMS for sign in mark.signs)
+    }
+    # Tiles show what a broadcast carries: at its origin, or in a tight diagram also at a receiver.
+    evident = tiled | {arrow.start for arrow in diagram.arrows if is_tight and arrow.goal in tiled}
+    stations = {spot: Station(spot, marks.get(spot)) for spot in diagram.spots}
+    answers = {arrow.goal for arrow in diagram.arrows if not arrow.is_response}
+    for arrow in diagram.arrows:
+        start, goal = stations.get(arrow.start), stations.get(arrow.goal) if arrow.goal else None
+        is_open = (arrow.end or 0) <= opened.get(arrow.broadcast, -1)
+        if not is_open and _is_implied(arrow, diagram, answers, goal):
+            continue
+        if goal:
+            goal.incoming = arrow
+        if start:
+            start.outgoing.append(arrow)
+        if start is None or arrow.note or _needs_token(arrow, evident, diagram):
+            _add_token(arrow, start or goal, diagram.since)
+    return (it for it in stations.values() if it.mark or it.incoming or it.outgoing)
+
+
+def _is_implied(
+    arrow: MessageArrow, diagram: Diagram, answers: set[Spot | None], goal: Station | None
+) -> bool:
+    """Return whether a response says no more than the sign at which it begins."""
+    if not arrow.is_response or arrow.fate != "arrived" or arrow.note or goal is None:
+        return False
+    if arrow.origin < diagram.since or arrow.end == diagram.scope.focus:
+        return False
+    has_sign = arrow.start in answers or arrow.broadcast >= diagram.since
+    return has_sign and (goal.mark is None or goal.mark.is_result)
+
+
+def _shortened(mark: EventMark) -> EventMark:
+    return attrs.evolve(mark, notes=tuple(note.shortened for note in mark.notes))
+
+
+def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> bool:
+    """Return False if a sign says what a message contains."""
+    if arrow.is_response:
+        return arrow.broadcast < diagram.since or arrow.broadcast == arrow.origin
+    is_evident = arrow.start in evident and carries_data(arrow.flight.message)
+    return not is_evident or arrow.end in (None, diagram.scope.focus)
+
+
+def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None:
+    """Label an arrow. The usual requests of a broadcast share the token that says most."""
+    assert station is not None
+
+    def is_usual(other: MessageArrow) -> bool:
+        return other.start == station.spot and not (
+            other.note or other.is_response or other.end is None
+        )
+
+    for other in [*filter(is_usual, station.tokens)] if is_usual(arrow) else ():
+        if _weight(other) >= _weight(arrow):
+            return
+        del station.tokens[other]
+    if (token := arrow.token(since)) not in station.tokens.values():
+        station.tokens[arrow] = token
+
+
+def _weight(request: MessageArrow) -> tuple[bool, int]:
+    """Return how much the label of a request says: entries count most, and then a named term."""
+    return carries_data(request.flight.message), len(request.label)

@@ -1,0 +1,96 @@
+"""What a diagram shows before its end.
+
+The places are those of the whole diagram, so that nothing moves. The words tell only what has happened
+at the present moment, and obey its secrecy.
+"""
+
+from collections.abc import Iterable, Iterator
+
+import attrs
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.events.messages import DUPLICATE, NOT_SENT
+from raftviz.ui.stage.diagram.events.model import Diagram, EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.visibility import shown_servers
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark, Placement
+
+
+def lanes_at(places: Placement, present: Moment) -> dict[int, float]:
+    """Return the positions of the lanes that are visible at a moment."""
+    lanes = shown_servers(places.diagram.scope.until(present))
+    return {lane: y for lane, y in places.ys.items() if lane in lanes}
+
+
+def shown_items(places: Placement, present: Moment) -> list[PlacedItem]:
+    """Return the marks and arrows that are visible at a moment, in the order in which they begin."""
+    seen = _as_seen(places, present)
+    items: list[tuple[int, PlacedItem]] = [
+        *((placed.mark.number, placed) for placed in _marks(places.marks, seen.marks, present)),
+        *((placed.arrow.origin, placed) for placed in _arrows(places, seen, present)),
+    ]
+    return [item for _, item in sorted(items, key=lambda pair: pair[0])]
+
+
+def shown_starts(places: Placement, present: Moment) -> list[PlacedMark]:
+    """Return the starting states of the lanes, as far as they are visible at a moment."""
+    return [*_marks(places.starts, _as_seen(places, present).starts.values(), present)]
+
+
+def _as_seen(places: Placement, present: Moment) -> Diagram:
+    diagram = places.diagram
+    if present.secrecy == diagram.scope.end.secrecy:
+        return diagram
+    return places.draft.seen_with(present.secrecy).diagram(
+        diagram.since, joins_elections=diagram.joins_elections
+    )
+
+
+def _marks(
+    whole: Iterable[PlacedMark], seen: Iterable[EventMark], present: Moment
+) -> Iterator[PlacedMark]:
+    allowed = {mark.spot: mark for mark in seen if mark.number < present.count}
+    for placed in whole:
+        if mark := allowed.get(placed.mark.spot):
+            yield PlacedMark(mark, (*_signs(placed, mark),), (*_notes(placed, mark),), placed.box)
+
+
+def _signs(placed: PlacedMark, seen: EventMark) -> Iterator[tuple[LaneSign, Box]]:
+    """Yield the signs that may be seen, each at the place of the sign for the same thing."""
+    allowed = {
+        (sign.text, sign.kind, sign.indexes, sign.form == "struck"): sign for sign in seen.signs
+    }
+    for sign, box in placed.signs:
+        if shown := allowed.get((sign.text, sign.kind, sign.indexes, sign.form == "struck")):
+            yield shown, box
+
+
+def _notes(placed: PlacedMark, seen: EventMark) -> Iterator[tuple[LaneNote, Box]]:
+    allowed = [*seen.notes]
+    for note, box in placed.notes:
+        if shown := next((other for other in allowed if other.form == note.form), None):
+            allowed.remove(shown)
+            yield shown.shortened if note.text == note.short else shown, box
+
+
+def _arrows(places: Placement, seen: Diagram, present: Moment) -> Iterator[PlacedArrow]:
+    allowed = {arrow.flight.id: arrow for arrow in seen.arrows}
+    for placed in places.arrows:
+        arrow, shown = placed.arrow, allowed.get(placed.arrow.flight.id)
+        if (
+            shown is None
+            or (arrow.noted_at if arrow.note == DUPLICATE else arrow.origin) >= present.count
+        ):
+            continue
+        note = arrow.note
+        if arrow.noted_at >= present.count:
+            note = NOT_SENT if arrow.fate == "unsent" else ""
+        if (shown.label, shown.term, note) == (arrow.label, arrow.term, arrow.note):
+            yield placed
+            continue
+        arrow = attrs.evolve(arrow, label=shown.label, term=shown.term, note=note)
+        yield attrs.evolve(
+            placed,
+            arrow=arrow,
+            notes=tuple((arrow.token(seen.since), box) for _, box in placed.notes),
+        )

@@ -1,0 +1,83 @@
+"""Find the marks, arrows and columns of a sheet that the user points at."""
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from itertools import pairwise
+from math import hypot, inf
+
+import attrs
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.growth import shown_items
+from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+
+_REACH_PX = 7
+
+
+@attrs.frozen(eq=False)
+class DiagramTarget:
+    """A mark or an arrow that is visible at the moment ``now``, in the diagram with the index ``panel``."""
+
+    item: PlacedItem
+    panel: int
+    scope: DiagramScope
+    now: Moment
+
+    @property
+    def key(self) -> tuple[int, str, int]:
+        """A value that identifies the target in each layout of its scope."""
+        if isinstance(self.item, PlacedMark):
+            return self.panel, f"mark {self.item.mark.lane}", self.item.mark.number
+        return self.panel, "arrow", self.item.arrow.flight.id
+
+    @property
+    def section(self) -> int:
+        """The number of the sentence that tells it. A message from before the story counts where it ends."""
+        item, section_of = self.item, self.scope.section_of
+        if isinstance(item, PlacedMark):
+            return section_of(item.mark.number)
+        return section_of(item.arrow.origin) or section_of(item.arrow.end or 0)
+
+    @property
+    def box(self) -> Box:
+        """The rectangle of its signs, of its token, or else of its line."""
+        return self.item.box
+
+    def distance(self, x: float, y: float) -> float:
+        """Return the distance to a point. Symbols and labels cover lines, so it is negative on them."""
+        item = self.item
+        if any(box.contains(x, y) for _, box in item.notes):
+            return -inf
+        if isinstance(item, PlacedMark):
+            return hypot(*item.box.distances(x, y)) - _REACH_PX / 2
+        return min(LineSegment(*start, *end).distance(x, y) for start, end in pairwise(item.path))
+
+
+def targets_of(sheet: DiagramSheet, present: Moment | None) -> list[DiagramTarget]:
+    """Return what can be selected, diagram by diagram, in the order of the events."""
+    targets: list[DiagramTarget] = []
+    for index, panel in enumerate(sheet.panels):
+        scope = panel.places.diagram.scope
+        now = present or scope.end
+        targets += (
+            DiagramTarget(item, index, scope, now) for item in shown_items(panel.places, now)
+        )
+    return targets
+
+
+def target_at(targets: Sequence[DiagramTarget], x: float, y: float) -> DiagramTarget | None:
+    """Return the nearest target, or None if all are too far from a point."""
+    nearest = min(targets, key=lambda target: target.distance(x, y), default=None)
+    return nearest if nearest and nearest.distance(x, y) <= _REACH_PX else None
+
+
+def section_at(sheet: DiagramSheet, x: float, y: float) -> int:
+    """Return the number of the sentence whose column contains a point, or 0."""
+    for panel in sheet.panels:
+        is_inside = panel.frame.ruler.contains(x, y) or panel.places.area.contains(x, y)
+        if is_inside and panel.places.diagram.scope.stops:
+            return bisect_left(sheet.borders[:-1], x)
+    return 0

@@ -1,0 +1,243 @@
+"""Route the arrows between the placed stations, and move each note to the best of its free places."""
+
+from collections.abc import Iterator, Mapping
+from itertools import pairwise
+from math import copysign
+
+import attrs
+
+from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.base.theme.primitives import Point
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.layout.track import (
+    STUB_WIDTH,
+    PlacedStation,
+    Track,
+    is_bold,
+    note_places,
+)
+
+_LONG_ARROW = 5
+"""A delayed arrow that is longer than this number of text sizes runs along its sender's lane first."""
+
+_CROSS_DISTANCE = 0.48
+"""A lost message ends this number of text sizes before the lane of its receiver."""
+
+
+@attrs.frozen
+class PlacedMark:
+    """A mark with the places of its signs and notes."""
+
+    mark: EventMark
+    signs: tuple[tuple[LaneSign, Box], ...]
+    notes: tuple[tuple[LaneNote, Box], ...]
+    box: Box
+
+
+@attrs.frozen
+class PlacedArrow:
+    """An arrow or a branch with its corners. It ``is_pale`` if it has no effect."""
+
+    arrow: MessageArrow
+    path: tuple[Point, ...]
+    notes: tuple[tuple[LaneNote, Box], ...]
+    is_branch: bool
+    is_pale: bool
+
+    @property
+    def box(self) -> Box:
+        """The rectangle of its token, or else of its line."""
+        return self.notes[0][1] if self.notes else LineSegment(*self.path[0], *self.path[-1]).box
+
+
+PlacedItem = PlacedMark | PlacedArrow
+
+
+class Placement:
+    """The places of a diagram's parts in an ``area``. ``xs`` has those of its events, and ``ys`` of its lanes."""
+
+    def __init__(
+        self,
+        draft: DiagramDraft,
+        track: Track,
+        ys: Mapping[int, float],
+        area: Box,
+        sizes: DiagramSizes,
+    ) -> None:
+        self.draft, self.diagram, self.ys, self.area, self.sizes = (
+            draft,
+            track.diagram,
+            ys,
+            area,
+            sizes,
+        )
+        self.edge, self._stations = track.edge, track.placed
+        self._pitch = min((below - above for above, below in pairwise(ys.values())), default=area.h)
+        events = [
+            placed
+            for placed in track.placed.values()
+            if placed.station.spot[0] >= self.diagram.since
+        ]
+        self.xs = {
+            placed.station.spot[0]: placed.signs[0].at(0.5, 0)[0] for placed in reversed(events)
+        }
+        drawn = {
+            arrow
+            for placed in events
+            for arrow in (placed.station.incoming, *placed.station.outgoing)
+        }
+        self._paths = {arrow: self._path(arrow) for arrow in self.diagram.arrows if arrow in drawn}
+        self._lines = [
+            (arrow, line)
+            for arrow, path in self._paths.items()
+            for line in pairwise(path[:2] if self._is_branch(arrow) else path)
+        ]
+        for placed in events:
+            self._improve_tokens(placed)
+        for placed in reversed(events):
+            self._improve_notes(placed)
+        marks = [
+            _placed_mark(it, mark) for it in track.placed.values() if (mark := it.station.mark)
+        ]
+        self.starts = [placed for placed in marks if placed.mark.number < self.diagram.since]
+        self.marks = marks[len(self.starts) :]
+        tokens = {
+            arrow: ((token, it.notes[arrow]),)
+            for it in events
+            for arrow, token in it.station.tokens.items()
+        }
+        self.arrows = [
+            PlacedArrow(
+                arrow, path, tokens.get(arrow, ()), self._is_branch(arrow), self._is_pale(arrow)
+            )
+            for arrow, path in self._paths.items()
+        ]
+
+    def _is_branch(self, arrow: MessageArrow) -> bool:
+        return arrow.goal is not None and self._stations[arrow.goal].trunk is not None
+
+    def _is_pale(self, arrow: MessageArrow) -> bool:
+        """Return whether a message is lost, or is a response that comes after the result of its broadcast."""
+        if arrow.goal is None or not arrow.is_response or arrow.fate == "lost":
+            return arrow.fate == "lost"
+        earlier = (
+            it.goal
+            for it in self._paths
+            if it.broadcast == arrow.broadcast and it.goal and it.goal < arrow.goal
+        )
+        marks = (self._stations[spot].station.mark for spot in earlier)
+        return self._stations[arrow.goal].station.mark is None and any(
+            mark and mark.is_result for mark in marks
+        )
+
+    def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
+        font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
+        toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
+        x = self.edge
+        if arrow.origin >= self.diagram.since:
+            origin = self._stations[arrow.start]
+            x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
+        if arrow.goal is None:
+            return (x, y), (
+                x + STUB_WIDTH * font,
+                y + half if arrow.fate == "unsent" else goal_y - 0.9 * toward,
+            )
+        goal = self._stations[arrow.goal]
+        first = goal.signs[0]
+        if arrow.fate == "lost":
+            tip = first.x + first.w / 2, goal_y - _CROSS_DISTANCE * toward
+        elif goal.trunk is not None:
+            tip = first.x, goal_y - 0.25 * toward
+        else:
+            tip = first.x + min(first.w / 2, 0.35 * font), goal_y - copysign(0.45 * first.h, toward)
+        if goal.trunk is not None:
+            bend = (x, tip[1] - 0.7 * toward), (x + 0.1 * font, tip[1] - 0.42 * toward)
+            return (x, y), *bend, (x + 0.35 * font, tip[1] - 0.22 * toward), tip
+        if arrow.note and tip[0] - x > _LONG_ARROW * font:
+            return (x, y), (x + 0.6 * font, y + half), (tip[0] - 0.8 * font, y + half), tip
+        return (x, y), tip
+
+    def _improve_tokens(self, placed: PlacedStation) -> None:
+        """Move the tokens of single arrows onto their lines."""
+        for arrow in placed.station.tokens:
+            if arrow.goal and not self._is_branch(arrow):
+                choices = self._along(self._paths[arrow], placed.notes[arrow])
+                self._choose(
+                    placed, arrow, [(0.2 * order, box) for order, box in enumerate(choices)]
+                )
+
+    def _along(self, path: tuple[Point, ...], token: Box) -> Iterator[Box]:
+        if path[2:]:
+            right, y = path[2]
+            last, first = right - token.w / 2, path[1][0] + token.w / 2
+            centers = [(last + part * (first - last), y) for part in (0, 0.25, 0.5, 0.75, 1)]
+        else:
+            line = LineSegment(*path[0], *path[1])
+            centers = [line.at(self._pitch / 2 / abs(line.y2 - line.y1))]
+        for x, y in centers:
+            yield from (
+                Box.around(x + shift * token.w, y, token.w / 2, token.h / 2)
+                for shift in ((0,) if path[2:] else (0, -0.35, 0.35))
+            )
+
+    def _improve_notes(self, placed: PlacedStation) -> None:
+        """Move the notes of a mark near its middle, and above it, unless they would cover an arrow there."""
+        mark, (x, y) = placed.station.mark, placed.box.at(0.5, 0.5)
+        if mark is None:
+            return
+        for index, note in enumerate(mark.notes):
+            room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))
+            places = note_places(placed, room, self.ys, self.sizes.font)
+            self._choose(
+                placed,
+                index,
+                [
+                    (2 * abs(box.at(0.5, 0)[0] - x) / box.w + 0.5 * (box.y > y), box)
+                    for box in places
+                ],
+            )
+
+    def _choose(
+        self, placed: PlacedStation, key: int | MessageArrow, choices: list[tuple[float, Box]]
+    ) -> None:
+        """Move a note to the cheapest free place. If none is free, it stays where the track has put it."""
+        left, right = min(box.x for _, box in choices), max(box.x + box.w for _, box in choices)
+        own, margin = placed.notes.get(key), 0.55 * self.sizes.font
+        notes = (
+            box
+            for other in self._stations.values()
+            for box in other.notes.values()
+            if box is not own
+        )
+        taken = [
+            box.grown(margin, 0)
+            for box in notes
+            if box.x - margin < right and box.x + box.w + margin > left
+        ]
+        broadcast = key.broadcast if isinstance(key, MessageArrow) else None
+        lines = [
+            line
+            for arrow, line in self._lines
+            if line[0][0] < right and line[1][0] > left and arrow.broadcast != broadcast
+        ]
+        rated = [
+            (cost + 2 * min(2, sum(box.meets(*line) for line in lines)), box)
+            for cost, box in choices
+            if self.area.x <= box.x <= self.area.x + self.area.w - box.w
+            and not any(map(box.touches, taken))
+        ]
+        if rated and (own or min(rated)[0] < 2):
+            placed.notes[key] = min(rated)[1]
+
+
+def _placed_mark(placed: PlacedStation, mark: EventMark) -> PlacedMark:
+    notes = (
+        (note, placed.notes[index])
+        for index, note in enumerate(mark.notes)
+        if index in placed.notes
+    )
+    return PlacedMark(
+        mark, tuple(zip(mark.signs, placed.signs, strict=False)), tuple(notes), placed.box
+    )

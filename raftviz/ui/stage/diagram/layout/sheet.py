@@ -1,0 +1,51 @@
+"""A sheet with one diagram, or with two above each other."""
+
+import attrs
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, NARROW, PanelFrame
+from raftviz.ui.stage.diagram.layout.placement import Placement
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+
+
+@attrs.frozen
+class DiagramPanel:
+    """One diagram on a sheet."""
+
+    frame: PanelFrame
+    places: Placement
+
+
+@attrs.frozen
+class DiagramSheet:
+    """The placed diagrams. If their lanes need more than the given height, ``height`` is larger."""
+
+    panels: tuple[DiagramPanel, ...]
+    borders: tuple[float, ...]
+    """Where the past and each sentence end."""
+    log_columns: range
+    width: float
+    height: float
+    sizes: DiagramSizes
+
+    @property
+    def is_narrow(self) -> bool:
+        """Whether the lanes end without roles or logs."""
+        return self.width < NARROW * self.sizes.font
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether the sheet shows only the end of what was asked for."""
+        return any(panel.places.diagram.is_cut for panel in self.panels)
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether the sheet is wide enough for its diagrams from their start."""
+        return bool(self.panels) and not self.is_cut
+
+    def log_cell(self, index: int, y: float) -> Box:
+        """Return the place of an entry at the end of the lane at this height."""
+        font, left = self.sizes.font, self.panels[0].places.area.at(1, 0)[0]
+        wide = ((self.width - left) / font - 2 * FOLD_WIDTH) / len(self.log_columns)
+        x = left + (FOLD_WIDTH + (index - self.log_columns[0]) * wide) * font
+        return Box(x, y - 1.3 * font, wide * font - 2, 2.6 * font)

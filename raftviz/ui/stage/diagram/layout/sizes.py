@@ -1,0 +1,57 @@
+"""The sizes of a diagram's signs and notes."""
+
+import attrs
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Typeface
+from raftviz.ui.stage.diagram.events.marks import WITH_SYMBOL
+from raftviz.ui.stage.diagram.events.model import LaneNote, LaneSign
+
+FONT_PX, SLIDE_FONT_PX = 13, 18
+
+# These lengths are multiples of the text size.
+SIGN_HEIGHT, NOTE_HEIGHT = 1.5, 1.25
+_DOT, _PADDING = 0.6, 0.7
+
+
+@attrs.frozen
+class DiagramSizes:
+    """Measures in a typeface whose size is ``font`` pixels. Each box is centered on (0, 0)."""
+
+    typeface: Typeface
+    font: int = FONT_PX
+    most_pitch: float = 5.5
+    """The largest distance between two lanes, in text sizes."""
+
+    def words(self, text: str, *, bold: bool = True) -> Box:
+        """Return the room for a line of text."""
+        width = self.typeface.width(text, self.font, bold=bold)
+        return Box.around(0, 0, width / 2 + 1, NOTE_HEIGHT * self.font / 2)
+
+    def pill(self, text: str, *, bold: bool = True) -> Box:
+        """Return the room for words with a border."""
+        return self.words(text, bold=bold).grown(_PADDING * self.font / 2, 0)
+
+    def note(self, note: LaneNote, *, bold: bool = False) -> Box:
+        """Return the room for a note."""
+        if note.form in ("words", "hint"):
+            return self.words(note.text, bold=bold)
+        return self.pill(note.text, bold=note.form not in ("request", "values"))
+
+    def sign(self, sign: LaneSign) -> Box:
+        """Return the room for a sign."""
+        half = SIGN_HEIGHT * self.font / 2
+        if sign.form == "symbol":
+            radius = half if sign.kind in WITH_SYMBOL else _DOT * self.font / 2
+            return Box.around(0, 0, radius, radius)
+        if sign.form in ("term", "gap", "fact"):
+            return self.words(sign.text, bold=sign.form == "term").grown(1, 0)
+        return Box.around(0, 0, self.pill(sign.text).w / 2 - 1, half)
+
+    def row(self, signs: tuple[LaneSign, ...], left: float, y: float) -> list[Box]:
+        """Return the places of signs that stand side by side on a lane."""
+        boxes = []
+        for box in map(self.sign, signs):
+            boxes.append(box.moved(left + box.w / 2, y))
+            left += box.w + 1
+        return boxes

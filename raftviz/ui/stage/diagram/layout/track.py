@@ -1,0 +1,246 @@
+"""Place the columns of one diagram from left to right. A column moves right until its notes have room."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.events.model import (
+    DOT,
+    NETWORK,
+    Diagram,
+    EventMark,
+    MessageArrow,
+    Spot,
+)
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.folding import Column, Station
+from raftviz.ui.stage.diagram.layout.sizes import NOTE_HEIGHT, SIGN_HEIGHT, DiagramSizes
+
+# These lengths are multiples of the text size.
+_GAP, _STAGGER, _BRANCH = 0.3, 0.15, 0.9
+
+_SLANT = 0.17
+"""An arrow goes at least this far to the right for each pixel of its height."""
+
+STUB_WIDTH = 1.6
+
+
+@attrs.define(eq=False)
+class PlacedStation:
+    """A station with the places of its signs, and of the notes of its mark and the tokens of its arrows."""
+
+    station: Station
+    signs: list[Box]
+    notes: dict[int | MessageArrow, Box] = attrs.Factory(dict)
+    """The keys are the indexes of the mark's notes, and the arrows."""
+    trunk: float | None = None
+    """For a branch of a comb, the position of the trunk."""
+
+    @property
+    def box(self) -> Box:
+        """The rectangle around all signs."""
+        return self.signs[0].including(corner for box in self.signs[1:] for corner in box.corners)
+
+    @property
+    def out(self) -> float:
+        """Where its requests begin: in the middle of the last sign before the number of a term."""
+        mark = self.station.mark
+        has_term = mark is not None and len(mark.signs) > 1 and mark.signs[-1].form == "term"
+        return self.signs[-1 - has_term].at(0.5, 0)[0]
+
+
+def note_places(
+    placed: PlacedStation, room: Box, ys: Mapping[int, float], font: float
+) -> Iterator[Box]:
+    """Yield the places above and below a station at which a note of this size still touches it."""
+    box, lane, out = placed.box, placed.station.spot[1], placed.out
+    away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
+    if lane == NETWORK:
+        for y in (min(ys.values()) - away, max(ys.values()) + away):
+            yield room.moved(box.x + box.w + half, y)
+        return
+    beside = half + _GAP * font
+    for x in dict.fromkeys(
+        (box.x + box.w / 2, box.x + half, box.x + box.w - half, out - beside, out + beside)
+    ):
+        yield from (room.moved(x, ys[lane] - away), room.moved(x, ys[lane] + away))
+
+
+def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
+    """Return whether the words of a mark stand out."""
+    return mark.kind is Kind.WIN or mark.lane == NETWORK or scope.is_focus(*mark.spot)
+
+
+class Track:
+    """The placed part of a diagram. If it ``is_tight``, notes can stand in front of the trunks of combs."""
+
+    def __init__(
+        self,
+        diagram: Diagram,
+        ys: Mapping[int, float],
+        left: float,
+        sizes: DiagramSizes,
+        *,
+        is_tight: bool,
+    ) -> None:
+        self.diagram, self._ys, self._left, self._sizes = diagram, ys, left, sizes
+        self._font, self._is_tight = sizes.font, is_tight
+        self.placed: dict[Spot, PlacedStation] = {}
+        self._lane_ends = defaultdict[int, float](lambda: left)
+        self._notes: list[Box] = []
+        self._trunks: list[Box] = []
+        self._last: list[PlacedStation] = []
+        self.overhang = left
+        """Where the last sign, note or stub ends."""
+        for mark in diagram.starts.values():
+            start = self._with_signs(Station(mark.spot, mark), left)
+            self._add_notes([start], start, must_stay=True)
+            self.put([start])
+        self.edge = self.border = self.right
+        """Where the starting states end, and the position that the next column must not precede."""
+
+    @property
+    def right(self) -> float:
+        """Where the last sign ends."""
+        return max(self._lane_ends.values(), default=self._left)
+
+    def earliest(self, column: Column, spacing: float) -> float:
+        """Return the first position at which a column keeps the order, and covers no sign."""
+        head, font, ys = column[0], self._font, self._ys
+        lane, arrow = head.spot[1], head.incoming
+        if lane == NETWORK:
+            return max(self.right, self.border) + spacing
+        x = max(self.border, self._lane_ends[lane])
+        if self._last and head.is_plain and self._last[-1].station.is_plain:
+            x = max(x, self._last[-1].box.x + _STAGGER * font)
+        else:
+            x = max([x, *(placed.signs[-1].at(0.5, 0)[0] for placed in self._last)]) + spacing
+        if arrow is not None:
+            x = max(x, self._after_slant(arrow) + spacing)
+        if column[1:]:
+            top, *_, bottom = sorted(ys[station.spot[1]] for station in column)
+            crossed = (self._lane_ends[other] for other, y in ys.items() if top <= y <= bottom)
+            x = max(x, max(crossed) - self._with_signs(head, 0).out)
+        return x
+
+    def _after_slant(self, arrow: MessageArrow) -> float:
+        """Return where an arrow can end. The requests of a broadcast end side by side, so no sign covers one."""
+        origin = self.placed.get(arrow.start) if arrow.origin >= self.diagram.since else None
+        siblings = origin.station.outgoing if origin else [arrow]
+        height = max(abs(self._ys[it.lanes[0]] - self._ys[it.lanes[1]]) for it in siblings)
+        start = (
+            self.edge
+            if origin is None
+            else origin.box.at(1, 0)[0]
+            if arrow.is_response
+            else origin.out
+        )
+        token = origin.notes.get(arrow) if origin and arrow.note else None
+        return max(start + _SLANT * height, token.x + token.w if token else 0) + _GAP * self._font
+
+    def attempt(self, column: Column, x: float) -> list[PlacedStation] | None:
+        """Return a column at a position, or None if an earlier note is in the way."""
+        head = self._with_signs(column[0], x)
+        placed = [head]
+        for station in column[1:]:
+            placed.append(self._with_signs(station, head.out + _BRANCH * self._font))
+            placed[-1].trunk = head.out
+        if any(trunk.touches(note) for trunk in self._lines(placed) for note in self._notes):
+            return None
+        return placed if all(self._add_notes(placed, station) for station in placed) else None
+
+    def put(self, column: list[PlacedStation]) -> None:
+        """Add a column that ``attempt`` has returned."""
+        font, self._last = self._font, column
+        self._trunks += self._lines(column)
+        for placed in column:
+            station, right = placed.station, placed.box.at(1, 0)[0]
+            self.placed[station.spot] = placed
+            for lane in self._ys if station.spot[1] == NETWORK else [station.spot[1]]:
+                self._lane_ends[lane] = max(self._lane_ends[lane], right + _GAP * font)
+            self._notes += (box.grown(2 * _GAP * font, 0) for box in placed.notes.values())
+            stub = STUB_WIDTH * font * any(arrow.end is None for arrow in station.outgoing)
+            self.overhang = max(
+                self.overhang, right + stub, *(box.x + box.w for box in placed.notes.values())
+            )
+
+    def _with_signs(self, station: Station, x: float) -> PlacedStation:
+        signs = station.mark.signs if station.mark else ()
+        y = self._ys.get(station.spot[1], min(self._ys.values()))
+        return PlacedStation(station, self._sizes.row(signs or (DOT,), x, y))
+
+    def _lines(self, column: list[PlacedStation]) -> list[Box]:
+        """Return the trunk of a comb, unless notes may cover it."""
+        if self._is_tight or not column[1:]:
+            return []
+        top, *_, bottom = sorted(self._ys[placed.station.spot[1]] for placed in column)
+        return [Box(column[0].out - 1, top, 2, bottom - top)]
+
+    def _add_notes(
+        self, column: list[PlacedStation], placed: PlacedStation, *, must_stay: bool = False
+    ) -> bool:
+        """Give each note of a station its leftmost free place. Return False if the column must move on."""
+        station, sizes, font = placed.station, self._sizes, self._font
+        wishes: dict[int | MessageArrow, list[Box]] = {
+            arrow: self._token_places(placed, arrow, sizes.note(token))
+            for arrow, token in station.tokens.items()
+        }
+        if mark := station.mark:
+            for index, note in enumerate(mark.notes):
+                if note.form != "hint":
+                    room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
+                    wishes[index] = sorted(note_places(placed, room, self._ys, font))
+        for key, places in wishes.items():
+            own = [
+                box.grown(_GAP * font / 2, 0) for other in column for box in other.notes.values()
+            ]
+            own += self._lines(column) if isinstance(key, int) else []
+            own += self._notes if must_stay else []
+            free = [
+                box
+                for box in places
+                if not any(map(box.touches, own)) and (box.x >= self._left or not must_stay)
+            ]
+            free = free or [_after(own, places[-1])]
+            leftmost = min(box.x for box in free)
+            earlier = [box for box in (*self._notes, *self._trunks) if box.x + box.w > leftmost]
+            found = next(
+                (box for box in free if box.x >= self._left and not any(map(box.touches, earlier))),
+                None,
+            )
+            if found is None:
+                return False
+            placed.notes[key] = found
+        return True
+
+    def _token_places(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> list[Box]:
+        """Return the places on the side of a station at which its arrows leave or arrive."""
+        lane, y = placed.station.spot[1], self._ys[placed.station.spot[1]]
+        shared = [other for other in placed.station.outgoing if other.note == arrow.note]
+        sides = {
+            self._ys[other] > y for it in (arrow, *shared) for other in it.lanes if other != lane
+        }
+        rows = {
+            box.y for box in note_places(placed, room, self._ys, self._font) if (box.y > y) in sides
+        }
+        reach = room.w / 2 - 0.6 * self._font
+        shifts = (
+            (room.w / 2 + self._font,)
+            if arrow.note and arrow.start == placed.station.spot
+            else (0, -reach, reach)
+        )
+        return [
+            room.moved(placed.out + shift, 0)._replace(y=row)
+            for shift in shifts
+            for row in sorted(rows)
+        ]
+
+
+def _after(taken: list[Box], box: Box) -> Box:
+    """Move a note to the right, past the other notes of its column."""
+    while blocking := next(filter(box.touches, taken), None):
+        box = box._replace(x=blocking.x + blocking.w + 1)
+    return box

@@ -1,0 +1,91 @@
+"""The diagram of the latest moves on the whiteboard."""
+
+from bisect import bisect_left
+from collections.abc import Sequence
+
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.moves import is_within_move, last_move, moves_until
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Whiteboard
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
+
+NO_MOVES = "Your moves appear here, with their messages."
+
+_MOST_MOVES = 12
+
+
+def moves_scope(
+    end: Moment, violations: Sequence[Violation], most: int, first: int = 0
+) -> DiagramScope:
+    """Return the scope of the last ``most`` moves. Their numbers count from the event ``first`` on."""
+    moves = (move for move in moves_until(end) if not isinstance(move.act, Whiteboard))
+    starts = sorted(move.first for move in moves if move.first >= first)
+    if not starts:
+        return DiagramScope(end, end.count)
+    stops, numbers = (*starts[-most:], end.count), range(1, len(starts) + 1)[-most:]
+    return DiagramScope(
+        end, stops[0], tuple(violations), stops=stops, numbers=tuple(map(str, numbers))
+    )
+
+
+def fitting_moves(
+    end: Moment,
+    violations: Sequence[Violation],
+    width: float,
+    height: float,
+    sizes: DiagramSizes,
+    first: int = 0,
+) -> DiagramScope:
+    """Return as many of the last moves as fit, and at least one."""
+
+    def is_too_many(count: int) -> bool:
+        draft = DiagramDraft(moves_scope(end, violations, count, first))
+        return not lay_out([draft], width, height, sizes).is_whole
+
+    counts = range(2, len(moves_scope(end, (), _MOST_MOVES, first).numbers) + 1)
+    return moves_scope(end, violations, 1 + bisect_left(counts, 1, key=is_too_many), first)
+
+
+class MovesView(DiagramView):
+    """Shows the moves up to the displayed one. A move that is playing appears when it has ended."""
+
+    def __init__(self, theme: Theme) -> None:
+        super().__init__(theme)
+        self._shown: tuple[Moment, list[Violation]] | None = None
+        self._fitted_for: object = None
+        self.empty_text = NO_MOVES
+        self.first = 0
+        """The event at which the first shown move can begin."""
+
+    def show_session(self, session: Session) -> None:
+        """Show the moves of a session that is on the whiteboard."""
+        end = session.moment
+        if session.is_time_moving and is_within_move(end) and (move := last_move(end)):
+            end = moment_after(end, move.first)
+        shown = end, [violation for violation in session.violations if violation.event < end.count]
+        if shown != self._shown:
+            self._shown = shown
+            self.update()
+
+    @property
+    def sheet(self) -> DiagramSheet | None:
+        """The diagram of the moves that fit into the widget's present size."""
+        room = self.width() - self._bar.sizeHint().width(), self._row_top, self._sizes
+        if self._shown and self._fitted_for != (self._shown, room):
+            self._fitted_for = self._shown, room
+            end, violations = self._shown
+            self.show_scopes([fitting_moves(end, violations, *room, self.first)])
+        return super().sheet
+
+    @property
+    def row_text(self) -> str:
+        """The text below the diagram. In a low drawer, a mere hint would cover the last lane."""
+        return "" if self.scrolls and self.targets and not self.selected else super().row_text

@@ -1,0 +1,40 @@
+"""Covers the stage with the diagram that a lesson or a slide asks for."""
+
+from functools import lru_cache
+
+from PySide6.QtCore import Qt
+
+from raftviz.core.properties.properties import Violation
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
+
+
+class StagedDiagramView(DiagramView):
+    """Takes its scope from the moment. It never scrolls, because a class must see all lanes."""
+
+    def __init__(self, theme: Theme) -> None:
+        super().__init__(theme)
+        self.empty_text = ""
+        self._violations: tuple[Violation, ...] = ()
+        self._growing = lru_cache(maxsize=1)(GrowingDiagram)
+
+    def show_moment(
+        self, moment: Moment, violations: tuple[Violation, ...], slide_zoom: float | None
+    ) -> None:
+        """Show the diagram of a moment. On a slide, all keys belong to the talk."""
+        self._violations = violations
+        self.font_px = round(SLIDE_FONT_PX * slide_zoom) if slide_zoom else FONT_PX
+        self.setFocusPolicy(
+            Qt.FocusPolicy.NoFocus if moment.staging.is_slide else Qt.FocusPolicy.TabFocus
+        )
+        self.show_scopes((), moment)
+
+    @property
+    def sheet(self) -> DiagramSheet | None:
+        """The diagram in the widget's present size."""
+        growing = self._growing(self.width(), self._row_top, self.font().family(), self._sizes.font)
+        return growing.sheet_at(self._present, self._violations) if self._present else None

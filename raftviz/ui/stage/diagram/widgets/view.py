@@ -1,0 +1,330 @@
+"""Shows one diagram, or two above each other, and explains the selected mark or arrow below them."""
+
+from collections.abc import Sequence
+from functools import partial
+from math import ceil
+
+from PySide6.QtCore import QEvent, QPointF, Qt, Signal
+from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QWheelEvent
+from PySide6.QtWidgets import QScrollBar, QWidget
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.qt.key_events import original_key
+from raftviz.ui.base.qt.menu_keys import keep_from_shortcuts
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.reader_focus import say_selected
+from raftviz.ui.base.theme.fonts import word_scale
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, rounded
+from raftviz.ui.base.theme.text_wrap import wrapped_lines
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.painted_area import set_scroll_range
+from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.drawing.words import item_name, item_reason
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
+from raftviz.ui.stage.diagram.layout.hits import DiagramTarget, section_at, target_at, targets_of
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
+
+CLICK_HINT = "Click an arrow or a mark to see why it happened."
+KEY_HINT = "Press Down and Up to go through the events."
+NO_EVENTS = "No events to draw yet. Continue the run, or let a server time out."
+TOO_NARROW = "Make this area wider to see the diagram."
+
+# These lengths are multiples of the text size.
+_LINE_HEIGHT, _LONG_REASON = 1.25, 95
+
+_Key = Qt.Key
+_STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
+_ENDS: dict[int, int] = {_Key.Key_Home: 0, _Key.Key_End: -1}
+
+
+class DiagramView(QWidget):
+    """Lays its diagrams out when they are first needed in a size.
+
+    ``font_px`` is the size of their text. The default size follows the user's text size.
+    """
+
+    section_pointed = Signal(int)
+    """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
+
+    def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
+        super().__init__()
+        self._theme, self.font_px = theme, font_px
+        self.empty_text = NO_EVENTS
+        """What the user can do if the diagram has no events."""
+        self.row_margin = 0
+        """The width that the row for the reason leaves free at its right end."""
+        self._drafts: list[DiagramDraft] = []
+        self._present: Moment | None = None
+        self._only: int | None = None
+        self._sheet: DiagramSheet | None = None
+        self._laid_out_for: object = None
+        self._selected_key: object = None
+        self._marked_section = self._pointed_section = 0
+        self._bar = QScrollBar(Qt.Orientation.Vertical, self)
+        self._bar.hide()
+        self._bar.valueChanged.connect(self._scrolled)
+        self.setMouseTracking(True)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # A click takes the focus only if it selects.
+        self.setAccessibleName("Message diagram")
+        self.setAccessibleDescription(KEY_HINT)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of a theme."""
+        self._theme = theme
+        self.update()
+
+    def show_scopes(self, scopes: Sequence[DiagramScope], present: Moment | None = None) -> None:
+        """Show the diagrams of one or two scopes. If only ``present`` changes, the diagram grows and nothing moves."""
+        self._present = present
+        if [*scopes] != [draft.scope for draft in self._drafts]:
+            self._drafts, self._sheet = [*map(DiagramDraft, scopes)], None
+            self._bar.hide()
+            self.select(None)
+        self.update()
+
+    def show_only(self, side: int | None) -> None:
+        """Show only one of two diagrams, or both for None."""
+        if side != self._only:
+            self._only, self._sheet = side, None
+            self.select(None)
+
+    def mark_section(self, number: int) -> None:
+        """Tint the column of the sentence with this number, or none for 0."""
+        self._marked_section = number
+        self.update()
+
+    # Layout
+
+    @property
+    def sheet(self) -> DiagramSheet | None:
+        """The diagrams in the widget's present size, or None if it has none."""
+        room = self.width(), self.height(), self._sizes
+        if self._drafts and (self._sheet is None or room != self._laid_out_for):
+            self._laid_out_for = room
+            self._lay_out()
+        return self._sheet
+
+    @property
+    def scrolls(self) -> bool:
+        """Whether the diagrams and the row for the reason are higher than the widget."""
+        return self.sheet is not None and self._bar.maximum() > 0
+
+    @property
+    def _sizes(self) -> DiagramSizes:
+        font = round(FONT_PX * word_scale()) if self.font_px == FONT_PX else self.font_px
+        return DiagramSizes(QtTypeface(self.font().family()), font)
+
+    @property
+    def _row_top(self) -> float:
+        """Where the row for the reason begins. Its room is always reserved, so a selection moves nothing."""
+        font = self._sizes.font
+        lines = min(max(ceil(_LONG_REASON * font / max(1, self.width())), 2), 4)
+        return self.height() - lines * _LINE_HEIGHT * font
+
+    def _lay_out(self) -> None:
+        sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
+        excess = 0
+        for width in (self.width(), self.width() - bar_width):
+            self._sheet = lay_out(self._drafts, width, height, sizes, self._only)
+            if (excess := round(_lanes_end(self._sheet) - height)) <= 0:
+                break
+        self._bar.setGeometry(self.width() - bar_width, 0, bar_width, int(height))
+        set_scroll_range(self._bar, height, sizes.font, max(0, excess))
+        self._bar.setVisible(excess > 0)
+
+    def _scrolled(self) -> None:
+        self.update()
+
+    # Selection
+
+    @property
+    def targets(self) -> list[DiagramTarget]:
+        """The visible marks and arrows, in the order of the keyboard."""
+        return targets_of(sheet, self._present) if (sheet := self.sheet) else []
+
+    @property
+    def selected(self) -> DiagramTarget | None:
+        """The selected mark or arrow, while it is visible."""
+        targets = self.targets if self._selected_key else ()
+        return next((target for target in targets if target.key == self._selected_key), None)
+
+    def select(self, target: DiagramTarget | None) -> None:
+        """Select a mark or an arrow and scroll to it, or clear the selection."""
+        self._selected_key = target.key if target else None
+        self._point_at(target.section if target else 0)
+        self.update()
+        if target:
+            box = target.box.grown(0, 4)
+            least = ceil(box.y + box.h - self._row_top)
+            self._bar.setValue(min(max(self._bar.value(), least), int(box.y)))
+            say_selected(self, target.key)
+
+    def _point_at(self, section: int) -> None:
+        if not section and (selected := self.selected):
+            section = selected.section
+        if section != self._pointed_section:
+            self._pointed_section = section
+            self.section_pointed.emit(section)
+            self.update()
+
+    @property
+    def row_text(self) -> str:
+        """The text below the diagrams: the reason for the selection, or what the user can do."""
+        if target := self.selected:
+            return item_reason(target.item, target.scope, target.now)
+        sheet = self.sheet
+        if sheet and not sheet.panels:
+            return TOO_NARROW
+        if not sheet or not any(panel.places.xs for panel in sheet.panels):
+            return self.empty_text
+        if self.underMouse():
+            return CLICK_HINT
+        return KEY_HINT if self.hasFocus() else ""
+
+    def accessible_things(self) -> list[Thing]:
+        """Describe the marks and arrows. The selected one has its reason, as on the screen."""
+        things, panel = [], None
+        for target in self.targets:
+            words, is_selected = (
+                item_name(target.item, target.now),
+                target.key == self._selected_key,
+            )
+            if target.panel != panel and target.scope.title:
+                words = f"{target.scope.title}. {target.scope.text} {words}"
+            if is_selected:
+                words += f"\n{self.row_text}"
+            panel, box = target.panel, target.box.moved(0, -self._bar.value())
+            things.append(
+                Thing(target.key, words, box, partial(self.select, target), selected=is_selected)
+            )
+        return things
+
+    # Input
+
+    def _target_at(self, at: QPointF) -> DiagramTarget | None:
+        if at.y() > self._row_top and self.selected:
+            return self.selected
+        return target_at(self.targets, at.x(), at.y() + self._bar.value())
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        target = None
+        if event.button() == Qt.MouseButton.LeftButton:
+            target = self._target_at(event.position())
+            if target and self.focusPolicy() != Qt.FocusPolicy.NoFocus:
+                self.setFocus(Qt.FocusReason.MouseFocusReason)
+            position = self._bar.value()
+            self.select(target)
+            self._bar.setValue(position)  # The target stays under the pointer.
+        event.setAccepted(target is not None)
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        at, sheet = event.position(), self.sheet
+        if self._target_at(at):
+            self.setCursor(Qt.CursorShape.PointingHandCursor)
+        else:
+            self.unsetCursor()
+        self._point_at(section_at(sheet, at.x(), at.y() + self._bar.value()) if sheet else 0)
+        event.ignore()
+
+    @guarded
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        event.ignore()
+        if self.scrolls:
+            self._bar.event(event)
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave):
+            self._point_at(0)
+            self.update()
+        if isinstance(event, QKeyEvent) and self._uses_key(event) and keep_from_shortcuts(event):
+            return True
+        return super().event(event)
+
+    def _uses_key(self, event: QKeyEvent) -> bool:
+        """Qt also moves the focus here if another widget disappears, so most keys need a selection."""
+        key, modifiers = original_key(event)
+        if modifiers:
+            return False
+        if key in (_Key.Key_Down, _Key.Key_Up):
+            return bool(self.targets)
+        return key in (*_STEPS, *_ENDS, _Key.Key_Escape) and self.selected is not None
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if not self._uses_key(event):
+            super().keyPressEvent(event)
+            return
+        key, targets = original_key(event)[0], self.targets
+        if key == _Key.Key_Escape:
+            self.select(None)
+        elif key in _ENDS:
+            self.select(targets[_ENDS[key]])
+        elif selected := self.selected:
+            index = [target.key for target in targets].index(selected.key) + _STEPS[key]
+            self.select(targets[min(max(index, 0), len(targets) - 1)])
+        else:
+            self.select(targets[0 if key == _Key.Key_Down else -1])
+
+    # Painting
+
+    @guarded
+    def paintEvent(self, _: QPaintEvent) -> None:
+        sheet, selected = self.sheet, self.selected
+        with QPainter(self) as painter:
+            painter.fillRect(self.rect(), QColor(self._theme.surface))
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            if sheet:
+                item = selected.item if selected else None
+                section = self._pointed_section or self._marked_section
+                painter.translate(0, -self._bar.value())
+                paint_primitives(
+                    painter, sheet_drawing(sheet, self._theme, self._present, item, section)
+                )
+                painter.translate(0, self._bar.value())
+            paint_primitives(painter, self._row_drawing())
+            if self.hasFocus() and not selected:
+                frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), 0)
+                paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
+
+    def _row_drawing(self) -> Drawing:
+        if not (text := self.row_text):
+            return
+        sheet, theme, typeface, font = (
+            self.sheet,
+            self._theme,
+            self._sizes.typeface,
+            self._sizes.font,
+        )
+        top = min(sheet.height, self._row_top) if sheet and sheet.panels else 0
+        line = Box(font / 2, top, self.width() - font - self.row_margin, _LINE_HEIGHT * font)
+        lines = wrapped_lines(text, line.w, partial(typeface.width, size=font))
+        most = max(1, int((self.height() - top) / line.h))
+        if len(lines) > most:
+            lines[most - 1 :] = [" ".join(lines[most - 1 :])]
+        if self.selected:
+            fill, ink = theme.accent_soft, theme.text
+        else:
+            fill, ink = theme.surface, theme.muted
+        row = Box(0, top, self.width(), min((len(lines) + 0.4) * line.h, self.height() - top))
+        if sheet and sheet.panels and sheet.height > top:
+            # No part of a lane may appear below the row.
+            yield Figure(rounded(row._replace(h=self.height() - top), 0), fill=theme.surface)
+        yield Figure(rounded(row, 0.4 * font), fill=fill)
+        for number, words in enumerate(lines):
+            box = line.moved(0, row.h / 2 + (number - len(lines) / 2) * line.h)
+            yield typeface.in_box(words, box, font, ink, align=-1)
+
+
+def _lanes_end(sheet: DiagramSheet) -> float:
+    """Return the height of a sheet without its key, which gives way to the reason if the room is scarce."""
+    return sheet.height - FOOT_HEIGHT * sheet.sizes.font
