@@ -142,6 +142,11 @@ class Activities(QObject):
                 self._controller.open(Session.of_settings(FIRST_CLUSTER))
             self._controller.show_status(KEPT if is_modified else "")
 
+    def begin_exercise(self) -> None:
+        """Begin *Write Raft*, unless the user is occupied with it already."""
+        if self._begun != WRITE_RAFT:
+            self.begin(WRITE_RAFT)
+
     def begin_page(self) -> None:
         """Call this before showing something that needs no run. From the home page, it is a new activity."""
         if self.is_at_home:

@@ -28,7 +28,6 @@ from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.files.trust import ask_to_run
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.teaching.write_raft.controller import LabController
 
 
 class CheckController(QObject):
@@ -76,7 +75,8 @@ class CheckController(QObject):
     def _begin(self, target: CheckTarget) -> None:
         self._context.preferences.add_own_program(target.text)
         self.runs.begin(target)
-        self._context.get(LabController).show()
+        self._context.get(Activities).begin_exercise()
+        self._context.show_panel(PanelId.WRITE_RAFT)
 
     def check_again(self) -> None:
         """Check the same program again."""

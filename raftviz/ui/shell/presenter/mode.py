@@ -209,7 +209,7 @@ class PresenterMode(QObject):
                 partial(activities.resume, Activity.CLASS),
             )
             self._window.context.modes.enter(mode, has_hint=True)
-        return lambda: self.showing or self._begin()
+        return lambda: None if self.showing else self._begin()
 
     def _end_if_confirmed(self) -> None:
         """End only at the second Esc in a row, because many remotes send Esc and F5 in turns."""

@@ -257,7 +257,7 @@ class HomeController(QObject):
         if self._context.arrangement.needs_no_run(panel):
             self._activities.begin_page()
         elif panel == PanelId.WRITE_RAFT and self.is_shown:
-            self._lessons.lab.begin()
+            self._activities.begin_exercise()
         self.leave()
 
     def _go_back(self) -> None:

@@ -118,14 +118,9 @@ class LabController(QObject):
         known = (Path(name) for name in self._context.preferences.own_code)
         return next((path for path in known if path.is_file()), None)
 
-    def begin(self) -> None:
-        """Make *Write Raft* the window's activity, unless it is already."""
-        if self._activities.occupation != WRITE_RAFT:
-            self._activities.begin(WRITE_RAFT)
-
     def show(self) -> None:
         """Begin *Write Raft*, and show its panel."""
-        self.begin()
+        self._activities.begin_exercise()
         self._context.show_panel(PanelId.WRITE_RAFT)
 
     def _raise_panel(self) -> None:

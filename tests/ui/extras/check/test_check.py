@@ -231,6 +231,7 @@ def test_the_counterexample_of_the_same_mistake_plays(student: Student) -> None:
 
 @pytest.mark.slow
 def test_a_mistake_without_a_counterexample_is_explained(student: Student) -> None:
+    student.person.window.lab.show()
     before, name = student.person.session, "timer_reset_by_anyone"
     ask_for_effect(student, name)
     assert student.person.session is before

@@ -37,6 +37,10 @@ _REST_MS = 1000
 """The student's place is stored when the displayed time has not changed for this long."""
 
 
+def _is_on_slide(run: "LessonRun", text: "LessonText | None") -> bool:
+    return run.is_slide or text is None
+
+
 class ActiveLesson(QObject):
     """The lesson whose session the window shows. Call ``update`` after each change of ``run``."""
 
@@ -148,7 +152,9 @@ class ActiveLesson(QObject):
         if not run.is_slide:  # A class plan has one message for all its slides.
             data = run.lesson.data
             self._notices[run.number] = missing_font_message(decode_text(data, len(data), "lesson"))
-        with self._activities.within(None if run.is_slide else self._occupation_with(run)):
+        with self._activities.within(
+            None if _is_on_slide(run, text) else self._occupation_with(run)
+        ):
             self._open(run, text)
 
     def _open(self, run: "LessonRun", text: "LessonText | None") -> None:
@@ -183,7 +189,7 @@ class ActiveLesson(QObject):
             self._open(run, text)
 
         self._put_away()
-        return None if run.is_slide else resume
+        return None if _is_on_slide(run, text) else resume
 
     def _put_away(self) -> None:
         self.save_place()

@@ -181,7 +181,6 @@ class StudentsDialog(Dialog):
             if closes:
                 self.accept()
             do()
-            self._lessons.active.forget_suspended()
 
         button = push_button(words, run)
         button.setAutoDefault(False)
