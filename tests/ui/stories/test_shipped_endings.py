@@ -44,7 +44,7 @@ def saying(pattern, endings):
 def test_the_diagrams_of_a_verdict_truly_differ_where_the_runs_part(endings):
     for name, pair in endings.items():
         if ", step " not in name:
-            yours, rafts = select([DiagramDraft(side.titled_scope) for side in pair], 0)
+            yours, rafts = (DiagramDraft(side.titled_scope).diagram() for side in pair)
             assert at_focus(yours) != at_focus(rafts), name
             check_diagram(only_focus(yours))
             check_diagram(only_focus(rafts))
@@ -58,7 +58,7 @@ def only_focus(diagram):
 
 
 def at_focus(diagram):
-    return [(it.words, it.tile) for it in only_focus(diagram).marks], bool(diagram.scope.unsent)
+    return [(it.notes, it.signs) for it in only_focus(diagram).marks], bool(diagram.scope.unsent)
 
 
 def test_each_seat_has_a_passenger(endings):

@@ -4,12 +4,16 @@ import re
 from itertools import combinations, pairwise
 
 from raftviz.core.sim.events import Delivered, Lost, Wrote
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Network
 from raftviz.raft import messages as raft
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS_FOR_DISK
+from raftviz.ui.stage.diagram.events.model import NETWORK, SHORTFALL, TILE_FORMS
 from tests.ui.stage.diagram.sheets import labels_of
+
+_COUNT = r"(\d+ old \+ )?\d+ (new )?[a-z-]+( of \d+ members?)?"
 
 
 def check_sheet(sheet):
@@ -17,18 +21,19 @@ def check_sheet(sheet):
     for panel, other in zip(sheet.panels, reversed(sheet.panels), strict=True):
         check_diagram(panel.places.diagram, other.places.diagram.scope.end)
         check_positions(panel.places)
+        check_covering(panel.places)
     check_labels(sheet)
 
 
 def check_diagram(diagram, other_end=None):
     end = diagram.scope.end
-    assert all(0 <= number < end.count for number in diagram.events)
+    assert all(diagram.since <= mark.number < end.count for mark in diagram.marks)
     assert len({arrow.flight.id for arrow in diagram.arrows}) == len(diagram.arrows)
     for arrow in diagram.arrows:
         if arrow.fate == "unsent":
             _check_stub(arrow, end, other_end)
         else:
-            _check_arrow(arrow, end)
+            _check_arrow(arrow, diagram)
         _check_token(arrow)
     for mark in diagram.marks:
         _check_mark(mark, end)
@@ -48,12 +53,22 @@ def _sends(record, flight):
     return any(it.message is flight.message and it.target == flight.target for it in record.flights)
 
 
-def _check_arrow(arrow, end):
+def _is_joined_follow_up(arrow, diagram):
+    """Return whether a request begins at a later response to its sender, and no mark stands between them."""
+    cause, origin = arrow.flight.cause, diagram.scope.end.branch[arrow.origin]
+    is_next = not any(cause < mark.number < arrow.origin for mark in diagram.marks)
+    return cause < arrow.origin and is_next and origin.part == arrow.flight.source
+
+
+def _check_arrow(arrow, diagram):
+    end = diagram.scope.end
     flight, origin = arrow.flight, end.branch[arrow.origin]
     sent = [(it.source, it.target, it.message) for it in end.branch[flight.cause].flights]
     assert (flight.source, flight.target, flight.message) in sent, arrow
-    assert arrow.origin == flight.cause or (
-        _waits(flight, origin.after) and not _waits(flight, origin.before)
+    assert (
+        arrow.origin == flight.cause
+        or _is_joined_follow_up(arrow, diagram)
+        or (_waits(flight, origin.after) and not _waits(flight, origin.before))
     ), arrow
     endings = [
         (number, "lost" if isinstance(record.event, Lost) else "arrived")
@@ -78,20 +93,18 @@ def _check_stub(arrow, end, other_end):
 
 
 def _check_token(arrow):
-    message, label = arrow.flight.message, arrow.words.label
-    assert arrow.words.entries == tuple(getattr(message, "entries", ())), arrow
+    message = arrow.flight.message
+    label, term = re.fullmatch(r"(.*?)(?:,? t(\d+))?", arrow.label).groups()
+    assert {arrow.term, int(term or 0)} <= {0, getattr(message, "term", 0)}, arrow
+    assert label.startswith("copy") == bool(getattr(message, "entries", ())), arrow
     if arrow.flight.unknown & {"success", "vote_granted"}:
         assert label == "response", arrow
     elif isinstance(message, raft.RequestVoteResponse):
-        assert label in (("yes",) if message.vote_granted else ("no", f"term {message.term}")), (
+        assert label == ("yes" if message.vote_granted else "no"), arrow
+    elif isinstance(message, raft.AppendEntriesResponse):
+        assert label in (("ok", "leader", "stored") if message.success else ("rejects", "no")), (
             arrow
         )
-    elif isinstance(message, raft.AppendEntriesResponse):
-        accepts, rejects = (
-            ("ok", "leader", f"#{message.match_index}"),
-            ("rejects", f"term {message.term}"),
-        )
-        assert label in (accepts if message.success else rejects), arrow
 
 
 def _facts(record):
@@ -115,14 +128,17 @@ def _facts(record):
         "PAUSE": ("pauses", statuses == ("up", "paused")),
         "RESTART": ("restarts", statuses == ("crashed", "up")),
         "RESUME": ("resumes", statuses == ("paused", "up")),
-        "WIN": (f"wins( term {term})?", leads and (not led or term != old.current_term)),
-        "STEP_DOWN": ("steps down", led and not leads),
+        "WIN": (
+            rf"(wins|leads)( term {term})?(: {_COUNT})?",
+            leads and (not led or term != old.current_term),
+        ),
+        "STEP_DOWN": ("steps down(: .+)?", led and not leads),
         "ELECTION": (
-            rf"starts term {term}|times out|\d+ timeouts",
+            f"starts term {term}|times out|{_COUNT}",
             isinstance(new.role, Candidate) and (term > old.current_term or new.role != old.role),
         ),
         "PRE_ELECTION": (
-            r"times out|\d+ timeouts",
+            "times out",
             isinstance(new.role, PreCandidate) and not receives,
         ),
         "GIVE_UP": (
@@ -139,20 +155,29 @@ def _facts(record):
         "COPY": ("appends", gains),
         "DELETION": (r"deletes|replaces #\d+", loses),
         "LOST_ENTRIES": ("loses entries", loses),
-        "COMMIT": (f"copies|commits #{new.commit_index}", commits and (led or leads)),
+        "COMMIT": (f"commits( [^:]+)?(: {_COUNT})?", commits and (led or leads)),
         "KNOWN_COMMIT": (f"marks #{new.commit_index} committed", commits),
         "SNAPSHOT": ("snapshot", compacts),
         "INSTALL": ("installs", compacts and receives),
         "FINISHED_WRITE": ("writes|not saved", isinstance(event, Wrote)),
         "saved": ("saved", isinstance(event, Wrote) and before.disk.durable != after.disk.durable),
         "unsaved": ("not saved", new.persistent != after.disk.durable),
-        "same log": ("appends nothing|rejects|refuses|ignored(: old term)?", not gains),
+        "same log": (
+            "appends nothing|(rejects|refuses|ignored)(: .+)?|refuses the change",
+            not gains,
+        ),
         "same vote": ("keeps its (old )?vote|no vote", new.voted_for == old.voted_for),
         "no vote": ("no vote", not new.voted_for),
         "same term": ("keeps its term|no election", term == old.current_term),
         "still leads": ("stays leader", led and leads),
         "no win": ("does not win", led or not leads),
-        "no commit": ("no commit", not commits),
+        "no commit": (f"no commit|{_COUNT}|but old term", not commits),
+        "read": (f"{_COUNT}|has a lease|reads locally", led and record.flights),
+        "transfer": ("hands over|handover fails", led),
+        "redirect": ("not the leader", not leads),
+        "no answer": ("does not answer yet", all(it.target > 0 for it in record.flights)),
+        "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
+        "SHUTDOWN": ("shuts down", not after.is_up),
         "no deletion": ("deletes nothing", not loses),
     }
 
@@ -181,29 +206,59 @@ def _is_true_value(words, record):
 
 def _check_mark(mark, end):
     record = end.branch[mark.number]
-    if mark.lane and not record.part:
+    if mark.lane == NETWORK:
+        assert isinstance(record.after, Network), mark
+        assert (record.before.groups, record.before.cuts) != (
+            record.after.groups,
+            record.after.cuts,
+        ), mark
+    elif mark.kind is SHORTFALL:
+        assert mark.lane in (record.event.flight.source, record.event.flight.target), mark
+    elif mark.kind.name == "LOST_MESSAGE":
+        assert isinstance(record.event, Lost), mark
+        assert mark.lane == max(record.event.flight.source, record.event.flight.target), mark
+    elif "failed" in mark.words or (mark.kind.name == "TERM" and not mark.notes):
+        server = end.history.host_at(end.branch, mark.lane, mark.number + 1).server
+        assert {sign.term for sign in mark.signs} <= {0, server.current_term}, mark
+    elif not record.part:
         assert record.event.note, mark
-        assert mark.lane == record.event.act.target, mark
-        assert mark.kind.name == "DETAIL", mark
-        return
-    assert mark.lane == max(record.part, 0), mark
-    if not mark.lane:
-        assert isinstance(record.event.flight.message, raft.ClientResponse), mark
-        assert record.before.operation != record.after.operation, mark
-        return
+        assert (mark.lane, mark.kind.name) == (record.event.act.target, "DETAIL"), mark
+    else:
+        assert mark.lane == record.part, mark
+        if isinstance(record.before, Host):
+            _check_words(mark, record)
+            _check_signs(mark, record, end)
+
+
+def _check_words(mark, record):
     facts = _facts(record)
-    assert mark.kind.name not in facts or facts[mark.kind.name][1], mark
-    for words in filter(None, re.split(r", (?!S\d)", mark.words.partition(" with ")[0])):
+    for kind in (mark.kind, *(sign.kind for sign in mark.signs)):
+        assert kind.name not in facts or facts[kind.name][1], mark
+    if any(sign.form == "no" for sign in mark.signs):
+        return  # Its words are the recorded reason, which the tests of messages check.
+    for words in filter(None, re.split(r", (?!S\d)", mark.words.partition(", with ")[0])):
         assert _is_true_value(words, record) or any(
             is_true and re.fullmatch(pattern, words) for pattern, is_true in facts.values()
         ), mark
-    log = (record.before if mark.kind.name == "DELETION" else record.after).server.log
-    if not mark.tile:
-        assert mark.term in (0, record.after.server.current_term), mark
-    elif not log.snapshot_index:
-        assert {*re.findall(r"x=\w+", mark.tile)} <= {
-            it.command.text for it in log if it.command
-        }, mark
+
+
+def _check_signs(mark, record, end):
+    sent = [flight.message for flight in record.flights]
+    sent += [message for write in record.after.disk.writes for _, message in write.messages]
+    answers = {getattr(it, "success", getattr(it, "vote_granted", False)) for it in sent}
+    for sign in mark.signs:
+        if sign.form in TILE_FORMS:
+            log = shown_log(record.before if sign.form == "struck" else record.after)
+            entries = log.slice(sign.indexes[0], sign.indexes[-1])
+            assert sign.indexes[-1] <= log.last_index, mark
+            assert all(sign.term in (0, entry.term) for entry in entries), mark
+            assert {*re.findall(r"x=\w+", sign.text)} <= {
+                it.command.text for it in entries if it.command
+            }, mark
+        else:
+            assert sign.term in (0, record.after.server.current_term), mark
+        if sign.form in ("yes", "no") and sent and not end.history.is_recording:
+            assert (sign.form == "yes") in answers, mark
 
 
 def _counted(mark, branch):
@@ -235,29 +290,49 @@ def _counted(mark, branch):
 
 
 def _check_majority(mark, diagram):
-    if mark.kind.name not in ("WIN", "COMMIT"):
+    if mark.kind.name not in ("WIN", "COMMIT") or diagram.scope.servers:
         return
-    counted, ends = (
-        _counted(mark, diagram.scope.end.branch),
-        {arrow.end for arrow in diagram.arrows},
+    end = diagram.scope.end
+    counted, ends = _counted(mark, end.branch), {arrow.end for arrow in diagram.arrows}
+    assert {number for number in counted.values() if number >= diagram.since} <= ends, (
+        mark,
+        counted,
     )
-    assert len({number in ends for number in counted.values()}) < 2, (mark, counted)
-    if counted and (names := mark.words.partition(" with ")[2]):
-        assert names.split(", ") == [f"S{server}" for server in sorted(counted)], mark
+    if counted and not end.variants and (said := re.search(r": (\d+) (votes|copies)$", mark.words)):
+        assert int(said[1]) - len(counted) in (0, 1), (mark, counted)
 
 
 def check_positions(places):
-    xs, ys = places.xs, places.ys
-    assert all(xs[one] < xs[other] for one, other in pairwise(places.diagram.events))
-    for placed in places.marks:
-        assert Box.around(xs[placed.mark.number], ys[placed.mark.lane], 0.1, 0.1).contains(
-            *placed.symbol.at(0.5, 0.5)
-        )
+    """Check the order on each lane, along each arrow, and around each result and each change of the network."""
+    ys, boxes = places.ys, {placed.mark.spot: placed.box for placed in places.marks}
+    assert boxes.keys() == {mark.spot for mark in places.diagram.marks}
+    for one, later in combinations(sorted(places.marks, key=lambda it: it.mark.number), 2):
+        is_border = any(it.mark.is_result or it.mark.lane == NETWORK for it in (one, later))
+        if one.mark.number < later.mark.number and (is_border or one.mark.lane == later.mark.lane):
+            assert one.box.x < later.box.x, (one.mark, later.mark)
+    for (_, lane), box in boxes.items():
+        assert lane == NETWORK or box.contains(box.x + 1, ys[lane])
     for placed in places.arrows:
-        arrow = placed.arrow
-        assert placed.path[0] == (xs[arrow.origin], ys[max(arrow.flight.source, 0)])
-        reaches = placed.path[-1] == (xs.get(arrow.end), ys[max(arrow.flight.target, 0)])
-        assert reaches == (arrow.fate == "arrived"), arrow
+        arrow, (start, *_, tip) = placed.arrow, placed.path
+        assert all(one[0] <= other[0] for one, other in pairwise(placed.path)), arrow
+        assert start[1] == ys[arrow.flight.source], arrow
+        assert arrow.start not in boxes or boxes[arrow.start].contains(*start), arrow
+        if arrow.fate == "arrived" and arrow.goal in boxes:
+            assert boxes[arrow.goal].grown(0.1, 0.1).contains(*tip), arrow
+    drawn = {placed.arrow for placed in places.arrows}
+    for arrow in {*places.diagram.arrows} - drawn:
+        assert (arrow.is_response, arrow.fate, arrow.note) == (True, "arrived", ""), arrow
+
+
+def check_covering(places):
+    """Check that no note, sign or cross covers another one."""
+    marks, radius = (*places.starts, *places.marks), 0.25 * places.sizes.font
+    parts = [pair for placed in marks for pair in placed.signs]
+    parts += [pair for placed in (*marks, *places.arrows) for pair in placed.notes]
+    lost = (placed for placed in places.arrows if placed.arrow.fate == "lost")
+    parts += [("cross", Box.around(*placed.path[-1], radius, radius)) for placed in lost]
+    for (part, box), (other_part, other) in combinations(parts, 2):
+        assert not box.touches(other), (part, other_part)
 
 
 def check_labels(sheet, present=None):

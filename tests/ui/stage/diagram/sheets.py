@@ -10,6 +10,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.raft.messages import message_name
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import shown_scenario
@@ -33,6 +34,40 @@ _ACTIONS = (
     "hold {kind} * -> *", "release {kind} * -> *", "drop {kind} * -> *", "delay {kind} * -> * by 90ms", "duplication 20%",
     *["request x={number} to leader"] * 6,
 )  # fmt: skip
+
+_WRITES = ("request x={number} to leader",)
+
+_FAULTS = (
+    "crash {a}", "crash leader; timeout {a}", "restart {a}; restart {b}; restart {c}", "crash {a}; restart {a}",
+    "pause {a}", "resume {a}; resume {b}; resume {c}", "partition {a} {b}", "cut {a} -> {b}", "heal", "heal",
+    "partition S1 S2; request y={number} to S1; timeout S3", "timeout {a}", "timeout {a}; timeout {b}",
+    "duplicate {kind} * -> *", "drop {kind} * -> *", "delay {kind} * -> * by 90ms",
+)  # fmt: skip
+
+_READS = "request get x to leader", "request get x to {a}"
+
+EXTENSIONS = (
+    ("no_op=off", _WRITES),
+    ("pre_vote=on", ("crash leader", "timeout {a}")),
+    ("reads=index", _READS),
+    ("reads=lease check_quorum=on", _READS),
+    ("check_quorum=on", ("partition S1", "heal")),
+    ("sessions=2 client_timeout=60ms", ("drop ClientResponse * -> *", *_WRITES, *_READS)),
+    ("snapshot_every=2", ("compact leader", *_WRITES)),
+    (
+        "members=3",
+        ("members {a} {b} {c}", "members S1 S2 S3 S4", "new-server; members S1 S2 S3 S6"),
+    ),
+    ("pre_vote=on check_quorum=on", ("transfer {a}",)),
+    (
+        "pipeline=3 batch=4 parallel_write=on",
+        ("request x={number} to leader; request z={number} to leader",),
+    ),
+)
+"""The options of each extension, and the actions that use it."""
+
+WHOLE_WIDTH = 40_000
+"""At this width, no diagram of these tests begins later."""
 
 _MISSING_FIELDS = (
     (), ("reasons",), ("reasons", "writes"), ("commit_index", "last_applied"), ("voted_for",),
@@ -68,6 +103,38 @@ def on_clock(seed):
         play(session, action.format(kind=kind, a=a, b=b, number=number))
         session.advance_to(session.time_us + random.randint(5_000, 60_000))
     return scope_of(session)
+
+
+def of_correct_raft(seed):
+    """Return a run with faults. The seed chooses its extension."""
+    random = Random(seed)
+    options, own = EXTENSIONS[seed % len(EXTENSIONS)]
+    network = random.choice(("", "", "loss=10%", "latency=1ms..40ms", "duplication=10%"))
+    session = led("", f"{options} {network} {random.choice(OPTIONS[0])}", seed)
+    for number in range(12):
+        action = random.choice(random.choice((own, _FAULTS, _FAULTS, _WRITES)))
+        a, b, c = random.sample(("S1", "S2", "S3", "S4", "S5"), 3)
+        kinds = [message_name(it.message) for it in session.moment.state.flights.values()]
+        play(
+            session,
+            action.format(
+                kind=random.choice(kinds or ["RequestVote"]), a=a, b=b, c=c, number=number
+            ),
+        )
+        session.advance_to(session.time_us + random.randint(5_000, 90_000))
+    return scope_of(session)
+
+
+def after_script(text):
+    session = Session.of_scenario(parse_scenario(text))
+    session.go_to_end()
+    return session
+
+
+def unhidden(scope):
+    """Return a scope in which nothing is hidden or narrowed."""
+    end = attrs.evolve(scope.end, secrecy=NO_SECRETS)
+    return attrs.evolve(scope, end=end, servers=frozenset(), entry=None)
 
 
 def on_whiteboard(seed):

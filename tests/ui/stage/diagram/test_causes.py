@@ -13,7 +13,9 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
+from raftviz.ui.stage.diagram.events.causes import event_scope, violation_scope
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from tests.work_counter import work_of
 
@@ -67,12 +69,12 @@ class IndexedRun:
         return moment_after(self.session.moment, number + 1)
 
     def of_event(self, kind):
-        return event_scopes(self.facts, self.after_last(kind))
+        return event_scope(self.facts, self.after_last(kind))
 
     def of_violation(self, violated):
         found = next(it for it in self.session.violations if it.property is violated)
         end = moment_after(self.session.moment, found.event + 1)
-        return violation_scopes(self.facts, end, found)
+        return violation_scope(self.facts, end, found)
 
 
 @pytest.fixture
@@ -81,7 +83,11 @@ def sizes(qapp):
 
 
 def diagram_of(scope):
-    return select([DiagramDraft(scope)])[0]
+    return DiagramDraft(scope).diagram()
+
+
+def fitting_sheet(scope, width, sizes):
+    return lay_out([DiagramDraft(scope)], width, 0, sizes)
 
 
 def marks_of(scope):
@@ -90,22 +96,22 @@ def marks_of(scope):
 
 @pytest.mark.parametrize(("kind", "counted"), [(Kind.WIN, {3, 4}), (Kind.COMMIT, {1, 2})])
 def test_a_result_has_the_responses_of_its_majority(kind, counted):
-    arrows = diagram_of(IndexedRun(REPLACED_ENTRY).of_event(kind)[0]).arrows
+    arrows = diagram_of(IndexedRun(REPLACED_ENTRY).of_event(kind)).arrows
     assert {arrow.flight.source for arrow in arrows if arrow.flight.target == 5} == counted
 
 
 def test_a_deletion_has_the_way_of_its_entry_and_the_win_of_the_sender():
-    marks = marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION)[0])
+    marks = marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION))
     assert marks >= {(1, Kind.APPEND), (2, Kind.COPY), (5, Kind.WIN), (2, Kind.DELETION)}
 
 
 def test_the_response_of_the_explained_event_is_left_out():
-    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION)[0]
+    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION)
     assert max(arrow.origin for arrow in diagram_of(scope).arrows) < scope.focus
 
 
 def test_a_step_down_has_the_win_of_the_new_leader():
-    assert (5, Kind.WIN) in marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.STEP_DOWN)[0])
+    assert (5, Kind.WIN) in marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.STEP_DOWN))
 
 
 def test_a_timeout_has_no_diagram():
@@ -113,40 +119,40 @@ def test_a_timeout_has_no_diagram():
 
 
 def test_a_violation_has_the_crash_and_the_restart_between_its_events():
-    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY)[0])
+    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY))
     assert marks >= {(2, Kind.CRASH), (2, Kind.RESTART)}
 
 
-def test_even_the_shortest_scope_of_a_violation_has_both_events():
-    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY)[-1])
+def test_a_violation_has_both_events():
+    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY))
     assert marks >= {(1, Kind.WIN), (3, Kind.WIN)}
 
 
 def test_a_narrow_sheet_has_no_words_after_its_lanes(sizes):
-    scopes = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
-    sheet = fitting_sheet(scopes, 380, sizes)
+    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
+    sheet = fitting_sheet(scope, 380, sizes)
     area = sheet.panels[0].places.area
     labels = [part for part in sheet_drawing(sheet, LIGHT) if isinstance(part, Label)]
     assert max(label.x for label in labels) < area.x + area.w
     assert area.x + area.w > sheet.width - sizes.font
 
 
-def test_a_column_without_room_has_no_sheet(sizes):
-    scopes = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
-    assert fitting_sheet(scopes, 20, sizes) is None
+def test_a_column_without_room_has_no_diagram(sizes):
+    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
+    assert not fitting_sheet(scope, 20, sizes).panels
 
 
 @pytest.mark.long
 def test_the_work_does_not_grow_with_the_run(sizes):
-    def draw(scopes):
-        sheet = fitting_sheet(scopes, 2_000, sizes)
+    def draw(scope):
+        sheet = fitting_sheet(scope, 2_000, sizes)
         return [*sheet_drawing(sheet, LIGHT)]
 
     def works(seconds):
         run = IndexedRun(LATE_LOSS.format(seconds=seconds))
         commit = run.after_last(Kind.COMMIT)
         return (
-            work_of(lambda: draw(event_scopes(run.facts, commit))),
+            work_of(lambda: draw(event_scope(run.facts, commit))),
             work_of(lambda: draw(run.of_violation(LEADER_COMPLETENESS))),
         )
 

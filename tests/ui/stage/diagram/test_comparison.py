@@ -24,7 +24,7 @@ def test_diagrams_that_are_shown_in_turn_have_the_same_past(bug):
     drafts = [*map(DiagramDraft, compared(*story_scopes(bug)))]
     pasts = []
     for side in 0, 1:
-        (panel,) = lay_out(drafts, 900, 400, DiagramSizes(FixedTypeface(), 13), side).panels
+        (panel,) = lay_out(drafts, 1500, 400, DiagramSizes(FixedTypeface(), 13), side).panels
         diagram = panel.places.diagram
         assert diagram.scope is drafts[side].scope
         pasts.append({it.flight.id for it in diagram.arrows if it.origin < diagram.scope.focus})

@@ -1,12 +1,14 @@
 """What a diagram draws and leaves out, each in a small run."""
 
+import re
+
 import attrs
 import pytest
 
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.wordings.change_words import COPIES_LABEL, LABELS, UNSAVED_LABEL
-from raftviz.core.sim.units import duration_words, ms
+from raftviz.core.explain.wordings.change_words import LABELS, UNSAVED_LABEL
+from raftviz.core.sim.units import NEVER, duration_words, ms
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END, sheet_drawing
@@ -16,9 +18,9 @@ from raftviz.ui.stage.diagram.events.messages import (
     DELAYED,
     DUPLICATE,
     NEVER_SENT,
-    NOT_SENT,
     WAITS_FOR_DISK,
 )
+from raftviz.ui.stage.diagram.events.model import NETWORK
 from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, play, server
 from tests.ui.stage.diagram import oracle
@@ -56,41 +58,32 @@ def test_two_runs_have_the_same_past(bug, width):
     scopes = compared(*story_scopes(bug))
     sheet = sheet_of(*scopes, width=width)
     upper, lower = (
-        {at: x for at, x in it.places.xs.items() if at <= scopes[0].focus} for it in sheet.panels
+        {
+            it.mark.spot: it.box.x
+            for it in panel.places.marks
+            if it.mark.number < scopes[0].focus or scopes[0].is_focus(*it.mark.spot)
+        }
+        for panel in sheet.panels
     )
     assert upper == lower
     assert upper or sheet.is_cut
 
 
-def test_repeated_elections_become_one_mark():
-    (diagram,) = select([DiagramDraft(scope_of(board("elect S1; elect S1; elect S1")))], 0)
-    assert words_of(diagram, Kind.ELECTION) == ["3 timeouts"]
+def test_a_pre_vote_and_its_election_are_not_two_failed_elections():
+    draft = DiagramDraft(scope_of(later(led("crash S1", "pre_vote=on"), 600)))
+    assert {*words_of(draft.diagram(joins_elections=True), Kind.ELECTION)} == {"3 pre-votes"}
 
 
-def test_a_pre_vote_and_its_election_are_not_two_timeouts():
-    session = later(led("crash S1", "pre_vote=on"), 600)
-    (diagram,) = select([DiagramDraft(scope_of(session))], 0)
-    assert {*words_of(diagram, Kind.ELECTION)} == {"starts term 1", "starts term 2"}
-
-
-def test_a_result_says_that_its_majority_is_left_out():
-    (diagram,) = select([DiagramDraft(scope_of(board(COMMITTED)))], 0)
-    assert words_of(diagram, Kind.WIN, Kind.COMMIT) == [
-        "wins term 1 with S2, S3",
-        f"{COPIES_LABEL}, commits #1",
-    ]
-
-
-def test_even_a_wide_sheet_has_few_arrows():
-    diagram = sheet_of(scope_of(board(FIGURE_8_D)), width=5000).panels[0].places.diagram
-    assert 0 < len({arrow.bundle for arrow in diagram.arrows}) <= MOST_ARROWS
+def test_a_result_says_how_many_responses_it_has_counted():
+    win, commit = words_of(places_of(board(COMMITTED)).diagram, Kind.WIN, Kind.COMMIT)
+    assert ("3 votes" in win, "3 copies" in commit) == (True, True)
 
 
 @pytest.mark.parametrize("bug", ["", "variant-on commit_any_term;"])
 def test_only_the_deletion_of_a_committed_entry_is_red(bug):
-    sheet = sheet_of(scope_of(board(bug + FIGURE_8_D)))
-    (label,) = (it for it in labels_of(sheet) if it.text == LABELS[Kind.DELETION])
-    assert (label.color == LIGHT.broken) == bool(bug)
+    marks = places_of(board(bug + FIGURE_8_D)).diagram.marks
+    (struck,) = (sign for mark in marks for sign in mark.signs if sign.form == "struck")
+    assert (struck.harmed_at < NEVER) == bool(bug)
 
 
 def test_a_term_colors_each_lane_when_its_server_learns_of_it():
@@ -119,7 +112,7 @@ def test_a_story_with_too_many_sentences_shows_its_end():
 def test_a_bracket_gives_the_length_of_a_delay():
     session = board(WRITTEN)
     focus = session.count - 1
-    awaited = play(session, "copy S1 -> S2 S3").count - 1
+    awaited = play(session, "copy S1 -> S2 S3").count - 1  # The client gets its result.
     took_us = session.branch[awaited].time_us - session.branch[focus].time_us
     assert duration_words(took_us) in text_of(
         sheet_of(scope_of(session, focus=focus, awaited=awaited))
@@ -129,31 +122,28 @@ def test_a_bracket_gives_the_length_of_a_delay():
 def test_only_the_followed_entry_has_tiles():
     session = board(f"{COMMITTED}; request x=B to S1; copy S1 -> S2")
     marks = places_of(session, entry=[*server(session, 1).log][-1]).diagram.marks
-    assert [(mark.lane, mark.tile) for mark in marks if mark.tile] == [(1, "x=B"), (2, "x=B")]
+    assert [(mark.lane, sign.text) for mark in marks for sign in mark.signs if sign.indexes] == [
+        (1, "x=B"),
+        (2, "x=B"),
+    ]
 
 
-def test_chosen_servers_keep_their_exchanges_and_results_name_the_whole_majority():
+def test_chosen_servers_keep_their_exchanges():
     places = places_of(board(COMMITTED), servers=frozenset({1, 2}))
-    assert [*places.ys] == [0, 1, 2]
-    assert [arrow.lanes for arrow in places.diagram.arrows] == [
-        (1, 2),
-        (2, 1),
-        (1, 2),
-        (2, 1),
-        (1, 0),
-    ]
-    assert words_of(places.diagram, Kind.WIN, Kind.COMMIT) == [
-        "wins term 1 with S2, S3",
-        "commits #1 with S2, S3",
-    ]
+    assert [*places.ys] == [1, 2]
+    assert [arrow.lanes for arrow in places.diagram.arrows] == [(1, 2), (2, 1)] * 2
 
 
-def test_idle_lanes_are_omitted_on_a_low_sheet():
-    assert [*sheet_of(scope_of(board("elect S1 with S2 S3")), height=170).panels[0].places.ys] == [
-        1,
-        2,
-        3,
-    ]
+def test_a_count_names_the_servers_without_a_lane():
+    diagram = places_of(board(COMMITTED), servers=frozenset({1, 2})).diagram
+    assert [re.findall(r"S\d", words) for words in words_of(diagram, Kind.WIN, Kind.COMMIT)] == [
+        ["S3"]
+    ] * 2
+
+
+def test_idle_servers_keep_their_lanes_on_a_low_sheet():
+    sheet = sheet_of(scope_of(board("elect S1 with S2 S3")), height=170)
+    assert [*sheet.panels[0].places.ys] == [1, 2, 3, 4, 5]
 
 
 @pytest.mark.parametrize(
@@ -173,21 +163,29 @@ def test_no_mark_names_the_mistake_of_a_hidden_bug(words):
     assert words not in text_of(sheet_of(scope_of(session, shows_disks=True)))
 
 
-def test_a_message_across_a_partition_ends_at_the_tear():
+def test_each_message_across_a_partition_has_its_own_cross():
     session = led("partition S1 S2; request x=1 to S1")
     first = session.count
     places = places_of(later(session, 70), first=first)
-    ends = [placed.path[-1][1] for placed in places.arrows if placed.arrow.fate == "lost"]
-    assert ends == pytest.approx([(places.ys[2] + places.ys[3]) / 2] * 3)
+    assert sorted(it.arrow.lanes[1] for it in places.arrows if it.arrow.fate == "lost") == [3, 4, 5]
+    oracle.check_covering(places)
 
 
-def test_a_tear_has_a_gap_for_a_ticket():
+@pytest.mark.parametrize("width", [800, 2500])
+def test_a_tear_lasts_exactly_as_long_as_its_partition(width):
     sheet = sheet_of(
-        scope_of(board("partition S1 S2; elect S3 with S4 S5; request x=A to S3; copy S3 -> S4 S5"))
+        scope_of(board(f"{WRITTEN}; partition S4 S5; copy S1 -> S2 S3; heal; crash S2")),
+        width=width,
     )
-    ys = sheet.panels[0].places.ys
-    (tear,) = strokes_at(sheet, (ys[2] + ys[3]) / 2)
-    assert [step[0] for step in tear.contour].count("move") == 2
+    places = sheet.panels[0].places
+    (tear,) = strokes_at(sheet, (places.ys[3] + places.ys[4]) / 2)
+    faults = [it.box.at(0.5, 0)[0] for it in places.marks if it.mark.lane == NETWORK]
+    assert [tear.contour[0][1], tear.contour[-1][1]] == pytest.approx(faults)
+
+
+def test_the_lanes_of_a_side_are_neighbors():
+    lanes = [*places_of(board("partition S1 S4")).ys]
+    assert abs(lanes.index(1) - lanes.index(4)) == 1
 
 
 @pytest.mark.parametrize(("action", "note"), [("", WAITS_FOR_DISK), ("crash S2", NEVER_SENT)])
@@ -198,8 +196,10 @@ def test_a_response_that_waits_long_for_the_disk_is_a_stub(action, note):
         for at, it in enumerate(session.branch.records())
         if it.part == 2 and it.after.server.log.last_index == 2
     )
-    diagram = places_of(session, first=session.count, focus=stored).diagram
-    assert [arrow.note for arrow in diagram.arrows if arrow.fate == "unsent"] == [note]
+    diagram = DiagramDraft(scope_of(session, first=stored, focus=stored)).diagram()
+    assert [it.note for it in diagram.arrows if it.fate == "unsent" and it.origin == stored] == [
+        note
+    ]
     oracle.check_diagram(diagram)
 
 
@@ -212,8 +212,11 @@ def test_a_response_that_arrives_much_later_does_not_fly_forever():
     )
     later(play(session, "pause S1; whiteboard off; release RequestVoteResponse S2 -> S1"), 4000)
     later(play(session, "resume S1"), 100)
-    arrows = places_of(session, first=session.count, focus=voted).diagram.arrows
-    assert [arrow.fate for arrow in arrows] == ["arrived", "arrived"]
+    arrows = DiagramDraft(scope_of(session, first=voted, focus=voted)).arrows
+    assert [arrow.fate for arrow in arrows if voted in (arrow.origin, arrow.end)] == [
+        "arrived",
+        "arrived",
+    ]
 
 
 def test_a_stub_has_the_words_of_the_run_that_has_sent_it():
@@ -225,11 +228,10 @@ def test_a_stub_has_the_words_of_the_run_that_has_sent_it():
     assert scope.words_of(flight).label == "#1"
 
 
-def test_a_ticket_that_only_the_other_run_sends_at_once_is_not_sent():
-    sheet = sheet_of(*compared(*story_scopes("commit_any_term")), width=2500)
-    assert [it.arrow.note for it in sheet.panels[1].places.arrows if it.arrow.fate == "unsent"] == [
-        NOT_SENT
-    ]
+def test_only_the_run_that_commits_has_a_ticket_at_the_first_difference():
+    scopes = compared(*story_scopes("commit_any_term"))
+    marks = [it for scope in scopes for it in DiagramDraft(scope).marks if scope.is_focus(*it.spot)]
+    assert [any(note.form == "ticket" for note in mark.notes) for mark in marks] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -253,18 +255,16 @@ def test_a_growing_diagram_does_not_tell_the_next_action(before, action, words):
 @pytest.mark.parametrize("width", [800, 1000])
 def test_no_number_takes_the_place_of_the_flag_where_the_runs_part(width):
     sheet = sheet_of(*compared(*story_scopes("leader_stays_in_higher_term")), width=width)
-    assert text_of(sheet).count(PARTING) == 2
+    assert text_of(sheet).count(PARTING) == 1
 
 
 def test_a_cause_stays_while_the_story_leaves_room_for_it():
     session = board("elect S1 with S2 S3; elect S3 with S4 S5")
     past = session.count
     play(session, "crash S2")
-    scope = scope_of(
-        session, first=past, stops=(past, session.count), causes=frozenset(range(past))
-    )
+    scope = scope_of(session, first=past, stops=(past, session.count), past=0)
     diagram = sheet_of(scope, width=600).panels[0].places.diagram
-    assert words_of(diagram, Kind.WIN) == ["wins term 1", "wins term 2"]
+    assert [mark.lane for mark in diagram.marks if mark.kind is Kind.WIN] == [1, 3]
 
 
 @pytest.fixture
@@ -276,13 +276,14 @@ def barest_rivals():
         past = session.count
         play(session, "elect S5 with S3 S4")
         scopes.append(scope_of(session, first=past, stops=(past, session.count)))
-    return select([*map(DiagramDraft, compared(*scopes))], 0, has_causes=False)[0]
+    return DiagramDraft(compared(*scopes)[0]).diagram(past)
 
 
 def test_the_first_of_two_leaders_is_never_left_out(barest_rivals):
-    assert [mark.lane for mark in barest_rivals.marks if mark.kind is Kind.WIN] == [1, 5]
+    marks = *barest_rivals.starts.values(), *barest_rivals.marks
+    assert [mark.lane for mark in marks for sign in mark.signs if sign.kind is Kind.WIN] == [1, 5]
 
 
-def test_in_a_comparison_a_voter_without_arrows_is_not_idle(barest_rivals):
+def test_in_a_comparison_a_voter_without_arrows_starts_with_its_vote(barest_rivals):
     assert all(2 not in arrow.lanes for arrow in barest_rivals.arrows)
-    assert 2 in barest_rivals.lanes
+    assert "voted S1" in [sign.text for sign in barest_rivals.starts[2].signs]

@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.explain.wordings.change_words import IGNORED_LABEL
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from tests.core.session.stepped_runs import led
 from tests.core.sim.whiteboards import board, play
 from tests.ui.stage.diagram.sheets import labels_of, scope_of, sheet_of
 
@@ -25,10 +26,10 @@ def test_only_the_response_to_a_heartbeat_from_before_the_read_is_ignored(moves,
 
 @pytest.mark.parametrize(("read", "followers"), [(READ, {2, 3}), ("", set())])
 def test_heartbeats_are_drawn_if_a_read_waits_for_them(read, followers):
-    session = board(f"elect S1 with S2 S3; {WRITE}; copy S1 -> S2 S3", "5 reads=index")
+    session = led("", "reads=index")
     first = session.count
-    play(session, f"{read}; copy S1 -> S2 S3")
-    (diagram,) = select([DiagramDraft(scope_of(session, first=first))])
+    play(session, read).advance_to(session.time_us + 200_000)
+    diagram = DiagramDraft(scope_of(session, first=first)).diagram()
     assert {arrow.flight.source for arrow in diagram.arrows} & {2, 3} == followers
 
 
@@ -36,6 +37,6 @@ def test_a_follower_is_seen_to_learn_of_the_commit_for_which_its_read_waits():
     session = board(f"elect S1 with S2 S3; {WRITE}; copy S1 -> S2 S3", "5 reads=index")
     first = session.count
     play(session, "request get x to S2 from C1; copy S1 -> S3 S4; copy S1 -> S2")
-    (diagram,) = select([DiagramDraft(scope_of(session, first=first))])
-    (mark,) = (mark for mark in diagram.marks if mark.lane == 2)
+    diagram = DiagramDraft(scope_of(session, first=first)).diagram()
+    (mark,) = (mark for mark in diagram.marks if mark.lane == 2 and mark.is_result)
     assert mark.number in {arrow.end for arrow in diagram.arrows}

@@ -13,6 +13,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
+from raftviz.ui.stage.diagram.events.model import LaneNote
 from raftviz.ui.stage.diagram.layout.growth import shown_items
 from raftviz.ui.stage.diagram.layout.placement import PlacedMark
 from tests.core.sim.whiteboards import COMMITTED, board
@@ -22,6 +23,7 @@ from tests.ui.stage.diagram.sheets import (
     in_recording,
     labels_of,
     moment_at,
+    of_correct_raft,
     on_clock,
     on_whiteboard,
     random_scopes,
@@ -41,19 +43,19 @@ SECRETS = {
     "terms": (Secrecy(precedes_terms=True), r"term|^t\d"),
     "roles": (
         NO_SECRETS.without({"roles"}),
-        r"wins|steps down|^starts|timeouts|follower|candidate|ask S",
+        r"wins|steps down|^starts term|failed elect|follower|candidate|ask S",
     ),
-    "votes": (NO_SECRETS.without({"votes", "voted_for"}), r"votes for|its vote|wins.* with"),
-    "commits": (NO_SECRETS.without({"commits", "commit_index"}), r"commit"),
+    "votes": (NO_SECRETS.without({"votes", "voted_for"}), r"votes for|voted|its vote|\d votes?"),
+    "commits": (NO_SECRETS.without({"commits", "commit_index"}), r"commit|\d cop"),
     "other servers": (NO_SECRETS.without({"other_servers"}), r"^S[2-9]|(with|for) S[2-9]|copies"),
     "disks": (
         Secrecy(details=USUAL_DETAILS - {"disks"}, withheld=frozenset({"disks"})),
         r"saved|writes",
     ),
-    "logs": (Secrecy(hides_cards=True), r"^t\d|deletes|appends|entries"),
-    "results": (Secrecy(hides_clients=True, hides_responses=True), r"ok: |: ok|results| is "),
-    "explanations": (NO_SECRETS.before_answer, r"ignored|no commit"),
-    "question": (OPEN_QUESTION, r"commit|ignored|deletes| sent|disk|^term"),
+    "logs": (Secrecy(hides_cards=True), r"^copy|^#\d|^no-op|deletes|appends|entries"),
+    "results": (Secrecy(hides_clients=True, hides_responses=True), r"ok: |: ok|results|^read \w+:"),
+    "explanations": (NO_SECRETS.before_answer, r"ignored|no commit|but old term|needs"),
+    "question": (OPEN_QUESTION, r"commit|ignored|deletes| sent|disk|^term|^no, t|needs"),
     "decision": (NO_SECRETS.seen_from(Viewpoint(1, 0)), r"."),
 }
 """Each kind of secrecy, and the labels that would reveal its secret."""
@@ -65,7 +67,7 @@ def seeds(slow, long):
 
 
 @pytest.mark.parametrize("seed", seeds(1, 19))
-@pytest.mark.parametrize("run", [on_clock, on_whiteboard, in_recording])
+@pytest.mark.parametrize("run", [on_clock, on_whiteboard, in_recording, of_correct_raft])
 def test_diagrams_of_random_runs_are_true_and_legible(run, seed):
     for scope, size in zip(random_scopes(run, seed, len(SIZES)), SIZES, strict=True):
         oracle.check_sheet(sheet_of(scope, **size))
@@ -119,10 +121,10 @@ def test_a_growing_diagram_shows_no_future_and_moves_nothing(run, seed):
     sheet, earlier = sheet_of(scope), set()
     for count in range(scope.first, scope.end.count + 1, 4):
         now, places = moment_at(scope.end, count), set()
-        for item in shown_items(sheet.panels[0], now):
+        for item in shown_items(sheet.panels[0].places, now):
             is_mark = isinstance(item, PlacedMark)
             assert (item.mark.number if is_mark else item.arrow.origin) < count
-            places.add((item.symbol if is_mark else item.path, item.label))
+            places.add((item.box if is_mark else item.path, *(box for _, box in item.notes)))
         assert places >= earlier
         earlier = places
         names = {it.text for it in labels_of(sheet, now) if re.fullmatch(r"S\d+", it.text)}
@@ -134,8 +136,8 @@ def test_a_growing_diagram_shows_no_future_and_moves_nothing(run, seed):
     ("part", "lie"),
     [
         ("marks", {"lane": 2}),
-        ("marks", {"words": "wins term 2"}),
-        ("marks", {"words": "wins term 1 with S2, S4"}),
+        ("marks", {"notes": (LaneNote("words", "wins term 2"),)}),
+        ("marks", {"notes": (LaneNote("words", "wins term 1: 4 votes"),)}),
         ("arrows", {"origin": 0}),
         ("arrows", {"fate": "lost"}),
         ("arrows", {"fate": "flying", "end": None}),
@@ -157,8 +159,10 @@ def test_the_oracle_notices_a_false_win_and_a_false_or_missing_vote(part, lie):
 def test_the_oracle_notices_a_wrong_order_and_a_covered_label():
     sheet = sheet_of(scope_of(board(COMMITTED)))
     places = sheet.panels[0].places
-    places.marks[0].label = places.marks[1].label
-    places.xs[min(places.xs)] = sheet.width
+    win, commit = (placed for placed in places.marks if placed.mark.is_result)
+    places.marks[places.marks.index(win)] = attrs.evolve(commit, mark=win.mark)
+    with pytest.raises(AssertionError):
+        oracle.check_covering(places)
     with pytest.raises(AssertionError):
         oracle.check_positions(places)
     with pytest.raises(AssertionError):

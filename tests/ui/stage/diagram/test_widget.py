@@ -27,10 +27,11 @@ from raftviz.ui.stage.diagram.drawing.words import (
     item_reason,
     sheet_description,
 )
-from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
+from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, MessageIndex
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark
+from raftviz.ui.stage.diagram.widgets import view as widget
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.worlds import now, world
 
@@ -84,13 +85,17 @@ def test_a_click_on_a_mark_shows_the_caption_of_its_event(view: DiagramView) -> 
 
 
 def test_a_click_on_a_token_or_on_words_selects_their_owner(view: DiagramView) -> None:
-    for target in (target for target in view.targets if target.item.label):
-        click(view, target.item.label.at(0.5, 0.5))
+    for target, box in [(target, box) for target in view.targets for _, box in target.item.notes]:
+        click(view, box.at(0.5, 0.5))
         assert view.selected.key == target.key
 
 
 def test_a_click_on_a_line_selects_an_arrow(view: DiagramView) -> None:
-    start, end = next(target.item.path for target in view.targets if not target.item.label)
+    start, end, *_ = next(
+        it.item.path
+        for it in view.targets
+        if isinstance(it.item, PlacedArrow) and not it.item.notes
+    )
     click(view, LineSegment(*start, *end).at(0.6))
     assert isinstance(view.selected.item, PlacedArrow)
 
@@ -199,8 +204,12 @@ def test_a_stub_tells_a_crash_only_after_it(view: DiagramView, tmp_path: Path) -
 def test_the_stub_of_a_compared_run_does_not_blame_the_disk() -> None:
     end = election().end
     flight = end.branch[first_event(COUNT_COPY)].event.flight
-    arrow = ExchangeFinder(election(), ()).stub(flight, NEVER_SENT)
-    reason = item_reason(PlacedArrow(arrow, (), None), DiagramScope(end, unsent=(flight,)), end)
+    arrow = MessageIndex(election(), 0).stub(flight, NEVER_SENT)
+    reason = item_reason(
+        PlacedArrow(arrow, (), (), is_branch=False, is_pale=False),
+        DiagramScope(end, unsent=(flight,)),
+        end,
+    )
     assert ONLY_IN_OTHER_RUN.format(sender=f"S{flight.source}") in reason
 
 

@@ -102,6 +102,11 @@ class DiagramDraft:
         starts = starting_marks(scope, since, arrows, self._maker.clients)
         return Diagram(scope, since, starts, (*marks,), (*arrows,), is_cut, joins_elections)
 
+    @property
+    def has_failed_elections(self) -> bool:
+        """Whether joining elections changes the diagram."""
+        return self._joined != (self.marks, self.arrows)
+
     @cached_property
     def _joined(self) -> tuple[list[EventMark], list[MessageArrow]]:
         return with_joined_elections(self.scope, self.marks, self.arrows)
@@ -112,7 +117,8 @@ class DiagramDraft:
         """Yield the marks. If a leader counts several copies in a row without a commit, only the last count stays."""
 
         def series_of(mark: EventMark) -> object:
-            is_held = mark.kind is Kind.DECISION and self._branch[mark.number].has(HOLD_COMMIT)
+            only_counts = mark.signs == (DOT,) and len(mark.notes) == 1
+            is_held = only_counts and self._branch[mark.number].has(HOLD_COMMIT)
             return (
                 (mark.lane, self._move_of(mark.number))
                 if is_held and mark.number != self.scope.focus
@@ -211,9 +217,9 @@ class DiagramDraft:
         if isinstance(record.event, Lost):
             return record.event.why == "dropped" and carries_data(message)
         if isinstance(message, AppendEntriesResponse) and isinstance(record.before, Host):
-            is_open = (
-                record.has(COUNT_COPY) and message.match_index > record.before.server.commit_index
-            )
+            # A recording can lack the reasons.
+            counts = record.has(COUNT_COPY) if record.because else message.success
+            is_open = counts and message.match_index > record.before.server.commit_index
             is_own = record.before.server.log.term_at(message.match_index) == message.term
             return (is_open and is_own) or serves_read(message, record.before, flight.source)
         return False

@@ -4,7 +4,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from raftviz.core.explain.wordings.message_words import decision_of
-from raftviz.core.sim.events import Delivered, Lost
+from raftviz.core.sim.actions.messages import Release
+from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -87,12 +88,15 @@ class MessageIndex:
         return (DELAYED, self._held_at.get(flight.id, end or last)) if is_late else ("", -1)
 
     def _is_delayed(self, flight: Flight, end: int) -> bool:
-        """Return whether a message was overtaken by a move, or was unusually slow."""
+        """Return whether a message was held back, overtaken by a move, or unusually slow."""
         if self._end.history.is_recording and flight.since_us < 0:
             return False  # The usual latency is unknown.
         network = self._end.history.network_at(self._branch, end)
         if network.is_whiteboard:
-            return flight.since_us >= 0 and any(self._branch.act_numbers(flight.cause + 1, end - 1))
+            last = self._branch[end - 1].event
+            is_released = isinstance(last, Acted) and isinstance(last.act, Release)
+            is_overtaken = any(self._branch.act_numbers(flight.cause + 1, end - 1))
+            return flight.since_us >= 0 and (is_released or is_overtaken)
         slowest_us = network.quality_of(flight.source, flight.target).latency_us[1]
         return self._branch[end].time_us - flight.sent_us > 2 * slowest_us
 

@@ -12,7 +12,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.server import Candidate, Follower
+from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.counts import shows_count
 from raftviz.ui.stage.diagram.events.faults import network_mark
@@ -69,6 +69,9 @@ def _role_signs(scope: DiagramScope, start: Moment, host: Host) -> Iterator[Lane
         and not (state.is_up and isinstance(host.server.role, Follower))
     ):
         yield LaneSign("fact", state.role)
+    role = host.server.role
+    if isinstance(role, Leader) and role.tasks.reads and not start.secrecy.hides_clients:
+        yield LaneSign("fact", "read waits")
     log = host.server.log
     members = members_after(start, log, log.last_index) if shows_log(start, host) else None
     if members and not members.has_vote(host.id):

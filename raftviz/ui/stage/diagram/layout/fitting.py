@@ -3,12 +3,13 @@
 from bisect import bisect_left
 from collections.abc import Container, Sequence
 from enum import IntEnum, auto
+from functools import cache
 
 import attrs
 
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import Diagram
-from raftviz.ui.stage.diagram.layout.alignment import aligned, sweep
+from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
 from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
 from raftviz.ui.stage.diagram.layout.frame import PanelFrame, frame_of
 from raftviz.ui.stage.diagram.layout.placement import Placement
@@ -40,6 +41,9 @@ class _Form(IntEnum):
 
 @attrs.frozen
 class _Fit:
+    diagrams: Sequence[Diagram]
+    form: _Form
+    sections: list[list[Abreast]]
     tracks: list[Track]
     borders: list[float]
 
@@ -57,54 +61,57 @@ class _Fitter:
     def right(self) -> float:
         return self.frames[0].area.at(1, 0)[0]
 
-    def fit(
-        self, diagrams: Sequence[Diagram], form: _Form, *, spreads: bool = False
-    ) -> _Fit | None:
-        """Return the diagrams in a form, or None if they are too wide. If it ``spreads``, they use the spare room."""
+    def fit(self, diagrams: Sequence[Diagram], form: _Form) -> _Fit | None:
+        """Return the diagrams in a form without spare room, or None if they are too wide."""
         is_tight = form is _Form.TIGHT
-        sections = aligned(
-            diagrams,
-            [columns_of(it, form.open_broadcasts(it), is_tight=is_tight) for it in diagrams],
-        )
+        columns = [columns_of(it, form.open_broadcasts(it), is_tight=is_tight) for it in diagrams]
+        return self._placed(diagrams, form, aligned(diagrams, columns), 0)
 
-        def with_spacing(spacing: float) -> _Fit | None:
-            tracks = [
-                Track(diagram, frame.ys, frame.area.x, self.sizes, is_tight=is_tight)
-                for diagram, frame in zip(diagrams, self.frames, strict=True)
-            ]
-            borders = sweep(tracks, sections, self.right, self.sizes.font, spacing)
-            return None if borders is None else _Fit(tracks, borders)
+    def _placed(
+        self,
+        diagrams: Sequence[Diagram],
+        form: _Form,
+        sections: list[list[Abreast]],
+        spacing: float,
+    ) -> _Fit | None:
+        tracks = [
+            Track(diagram, frame.ys, frame.area.x, self.sizes, is_tight=form is _Form.TIGHT)
+            for diagram, frame in zip(diagrams, self.frames, strict=True)
+        ]
+        borders = sweep(tracks, sections, self.right, self.sizes.font, spacing)
+        return None if borders is None else _Fit(diagrams, form, sections, tracks, borders)
 
-        narrowest = with_spacing(0)
-        if narrowest is None or not spreads:
-            return narrowest
-        share = (self.right - narrowest.right) / (sum(map(len, sections)) + len(sections) / 2)
+    def opened(self, tight: _Fit, widest: _Form) -> _Fit:
+        """Return the most open form of diagrams whose tight form fits."""
+        fits = (self.fit(tight.diagrams, form) for form in _Form if widest <= form < tight.form)
+        return next(filter(None, fits), tight)
+
+    def spread(self, fit: _Fit) -> _Fit:
+        """Share the spare room among the gaps between the columns."""
+        share = (self.right - fit.right) / (sum(map(len, fit.sections)) + len(fit.sections) / 2)
         # Many gaps are wide already, because of their notes. So more than an equal share can fit.
         spacings = dict.fromkeys(
             min(factor * share, _MOST_SPACING * self.sizes.font) for factor in (1.7, 1)
         )
-        return next(filter(None, map(with_spacing, spacings)), narrowest)
+        fits = (self._placed(fit.diagrams, fit.form, fit.sections, it) for it in spacings)
+        return next(filter(None, fits), fit)
 
-    def most_open(self, diagrams: Sequence[Diagram], widest: _Form = _Form.OPEN) -> _Fit | None:
-        fits = (self.fit(diagrams, form, spreads=True) for form in _Form if form >= widest)
-        return next(filter(None, fits), None)
-
-    def shortened(self, drafts: Sequence[DiagramDraft]) -> list[Diagram]:
-        """Return the diagrams with joined elections, from the earliest start with which they fit."""
-
-        def beginning_at(since: Sequence[int]) -> list[Diagram]:
-            return [
-                draft.diagram(at, joins_elections=True)
-                for draft, at in zip(drafts, since, strict=True)
-            ]
-
-        def fits(since: Sequence[int]) -> bool:
-            return self.fit(beginning_at(since), _Form.TIGHT) is not None
-
+    def shortened(self, drafts: Sequence[DiagramDraft]) -> _Fit | None:
+        """Return the tight diagrams with joined elections, from the earliest start with which they fit."""
         starts = _starts(drafts)
-        return beginning_at(
-            starts[0 if fits(starts[0]) else bisect_left(starts, 1, 0, len(starts) - 1, key=fits)]
-        )
+
+        @cache
+        def fit_from(place: int) -> _Fit | None:
+            pairs = zip(drafts, starts[place], strict=True)
+            return self.fit(
+                [draft.diagram(at, joins_elections=True) for draft, at in pairs], _Form.TIGHT
+            )
+
+        # The states at a later start can need more room than the first events.
+        if any(draft.has_failed_elections for draft in drafts) and fit_from(0):
+            return fit_from(0)
+        places = range(len(starts) - 1)
+        return fit_from(bisect_left(places, 1, lo=1, key=lambda place: bool(fit_from(place))))
 
 
 def _starts(drafts: Sequence[DiagramDraft]) -> list[list[int]]:
@@ -143,6 +150,7 @@ def _starts(drafts: Sequence[DiagramDraft]) -> list[list[int]]:
     return [
         [0] * len(whole),
         *([first_event(it, moment) for it in whole] for moment in sorted(moments)),
+        [diagram.scope.end.count for diagram in whole],
     ]
 
 
@@ -158,18 +166,20 @@ def lay_out(
     A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
     """
     diagrams = [draft.diagram() for draft in drafts]
-    frame = frame_of(diagrams, width, height, sizes, only)
-    fit = _Fitter(frame.panels, sizes).most_open(diagrams)
-    if fit is None:  # The lanes have all tiles, so the logs at their ends give way to the events.
-        frame = frame_of(diagrams, width, height, sizes, only, has_short_ends=True)
-        fitter = _Fitter(frame.panels, sizes)
-        fit = fitter.most_open(diagrams, _Form.FOLDED) or fitter.most_open(
-            fitter.shortened(drafts), _Form.DECISIVE_OPEN
-        )
-    if only is not None and (fit is None or any(track.diagram.is_cut for track in fit.tracks)):
+    frame = frame_of(diagrams, width, height, sizes, only, has_short_ends=True)
+    fitter = _Fitter(frame.panels, sizes)
+    fit, widest = fitter.fit(diagrams, _Form.TIGHT), _Form.FOLDED
+    if fit is None:
+        fit, widest = fitter.shortened(drafts), _Form.DECISIVE_OPEN
+    else:  # The lanes have all tiles, so the logs at their ends get only the room that the events leave.
+        full = frame_of(diagrams, width, height, sizes, only)
+        if fit.right <= (narrower := _Fitter(full.panels, sizes)).right:
+            frame, fitter, widest = full, narrower, _Form.OPEN
+    if only is not None and (fit is None or any(diagram.is_cut for diagram in fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes)
     if fit is None:
         return DiagramSheet((), (), range(0), width, height, sizes)
+    fit = fitter.spread(fitter.opened(fit, widest))
     panels = (
         DiagramPanel(room, Placement(drafts[side], fit.tracks[side], room.ys, room.area, sizes))
         for side, room in enumerate(frame.panels)

@@ -1,0 +1,102 @@
+"""What the eye sees of a diagram: signs, notes, lines and positions. It has no records, messages or event numbers."""
+
+import attrs
+
+from raftviz.core.explain.harms.harm import NO_HARM
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.events.lanes import log_tiles
+
+
+@attrs.frozen(eq=False)
+class SeenMark:
+    lane: int
+    box: Box
+    signs: tuple
+    notes: tuple
+    is_start: bool
+
+    @property
+    def words(self):
+        return ", ".join([*self.texts("words"), *self.texts("fact")])
+
+    def texts(self, form):
+        return [part.text for part in (*self.signs, *self.notes) if part.form == form]
+
+    def has(self, *kinds):
+        return any(sign.kind in kinds for sign in self.signs)
+
+    def is_at(self, lane, x):
+        return lane == self.lane and self.box.x - 0.1 <= x <= self.box.x + self.box.w
+
+
+@attrs.frozen
+class SeenLine:
+    """An arrow or a branch. Its color gives the ``term``, and the lines of a broadcast share a ``token``."""
+
+    source: int
+    target: int
+    left: float
+    right: float
+    has_head: bool
+    is_from_edge: bool
+    term: int
+    token: str
+
+
+@attrs.frozen
+class Picture:
+    """The marks from left to right, the lines, and for each lane the terms of the tiles in the last ``columns``."""
+
+    marks: list
+    lines: list
+    columns: range
+    ends: dict
+
+    def lines_into(self, mark):
+        return [
+            line for line in self.lines if line.has_head and mark.is_at(line.target, line.right)
+        ]
+
+    def lines_from(self, mark):
+        return [line for line in self.lines if mark.is_at(line.source, line.left)]
+
+
+def picture_of(sheet, side=0):
+    places, columns = sheet.panels[side].places, sheet.log_columns
+
+    def lane_at(y):
+        return min(places.ys, key=lambda lane: abs(places.ys[lane] - y))
+
+    def seen_mark(placed):
+        signs, notes = (tuple(part for part, _ in parts) for parts in (placed.signs, placed.notes))
+        return SeenMark(
+            lane_at(placed.box.at(0, 0.5)[1]), placed.box, signs, notes, placed.box.x < places.edge
+        )
+
+    def seen_line(placed):
+        (left, top), *_, (right, bottom) = placed.path
+        siblings = (other for other in places.arrows if other.path[0] == placed.path[0])
+        tokens = (note.text for other in (placed, *siblings) for note, _ in other.notes)
+        has_head = placed.arrow.fate == "arrived"
+        return SeenLine(
+            lane_at(top),
+            lane_at(bottom),
+            left,
+            right,
+            has_head,
+            left == places.edge,
+            placed.arrow.term,
+            next(tokens, ""),
+        )
+
+    def end_of(lane):
+        tiles = log_tiles(places.diagram.scope.end, lane, columns, NO_HARM, 13) if columns else {}
+        return {index: look.term for index, look in tiles.items()}
+
+    marks = [seen_mark(placed) for placed in (*places.starts, *places.marks) if placed.signs]
+    return Picture(
+        sorted(marks, key=lambda mark: mark.box.x),
+        [*map(seen_line, places.arrows)],
+        columns,
+        {lane: end_of(lane) for lane in places.ys},
+    )
