@@ -135,7 +135,7 @@ class Placement:
     def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
-        x = self.edge
+        x = self.area.x  # An earlier message has left before the starting state of its sender.
         if arrow.origin >= self.diagram.since:
             origin = self._stations[arrow.start]
             x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
@@ -155,7 +155,7 @@ class Placement:
         if goal.trunk is not None:
             bend = (x, tip[1] - 0.7 * toward), (x + 0.1 * font, tip[1] - 0.42 * toward)
             return (x, y), *bend, (x + 0.35 * font, tip[1] - 0.22 * toward), tip
-        if arrow.note and tip[0] - x > _LONG_ARROW * font:
+        if (arrow.note or x == self.area.x) and tip[0] - x > _LONG_ARROW * font:
             return (x, y), (x + 0.6 * font, y + half), (tip[0] - 0.8 * font, y + half), tip
         return (x, y), tip
 
@@ -190,11 +190,12 @@ class Placement:
         for index, note in enumerate(mark.notes):
             room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))
             places = note_places(placed, room, self.ys, self.sizes.font)
+            best = x + room.w / 4 if note.form == "ticket" else x
             self._choose(
                 placed,
                 index,
                 [
-                    (2 * abs(box.at(0.5, 0)[0] - x) / box.w + 0.5 * (box.y > y), box)
+                    (2 * abs(box.at(0.5, 0)[0] - best) / box.w + 0.5 * (box.y > y), box)
                     for box in places
                 ],
             )

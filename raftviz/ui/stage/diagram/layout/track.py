@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.diagram.events.model import (
     DOT,
     NETWORK,
@@ -75,7 +76,7 @@ def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
 
 
 class Track:
-    """The placed part of a diagram. If it ``is_tight``, notes can stand in front of the trunks of combs."""
+    """The placed part of a diagram. If it ``is_tight``, notes can stand in front of trunks and arrows."""
 
     def __init__(
         self,
@@ -92,6 +93,7 @@ class Track:
         self._lane_ends = defaultdict[int, float](lambda: left)
         self._notes: list[Box] = []
         self._trunks: list[Box] = []
+        self._arrows: list[tuple[Point, Point]] = []
         self._last: list[PlacedStation] = []
         self.overhang = left
         """Where the last sign, note or stub ends."""
@@ -117,7 +119,9 @@ class Track:
         if self._last and head.is_plain and self._last[-1].station.is_plain:
             x = max(x, self._last[-1].box.x + _STAGGER * font)
         else:
-            x = max([x, *(placed.signs[-1].at(0.5, 0)[0] for placed in self._last)]) + spacing
+            # A result stands clearly after the signs that it counts.
+            across = 1 if head.mark and head.mark.is_result and not self._is_tight else 0.5
+            x = max([x, *(placed.signs[-1].at(across, 0)[0] for placed in self._last)]) + spacing
         if arrow is not None:
             x = max(x, self._after_slant(arrow) + spacing)
         if column[1:]:
@@ -156,6 +160,12 @@ class Track:
         """Add a column that ``attempt`` has returned."""
         font, self._last = self._font, column
         self._trunks += self._lines(column)
+        if (
+            not self._is_tight
+            and (arrow := column[0].station.incoming)
+            and (origin := self.placed.get(arrow.start))
+        ):
+            self._arrows.append((origin.box.at(0.5, 0.5), column[0].signs[0].at(0, 0.5)))
         for placed in column:
             station, right = placed.station, placed.box.at(1, 0)[0]
             self.placed[station.spot] = placed
@@ -192,7 +202,10 @@ class Track:
             for index, note in enumerate(mark.notes):
                 if note.form != "hint":
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
-                    wishes[index] = sorted(note_places(placed, room, self._ys, font))
+                    places = sorted(note_places(placed, room, self._ys, font))
+                    # Further to the left, a ticket would seem to come before its commit.
+                    first = placed.box.x if note.form == "ticket" and not self._is_tight else 0
+                    wishes[index] = [box for box in places if box.at(0.5, 0)[0] >= first]
         for key, places in wishes.items():
             own = [
                 box.grown(_GAP * font / 2, 0) for other in column for box in other.notes.values()
@@ -207,8 +220,16 @@ class Track:
             free = free or [_after(own, places[-1])]
             leftmost = min(box.x for box in free)
             earlier = [box for box in (*self._notes, *self._trunks) if box.x + box.w > leftmost]
+            arrows = [
+                line for line in self._arrows if line[1][0] > leftmost and isinstance(key, int)
+            ]
+            clear = (box for box in free if not any(box.meets(*line) for line in arrows))
             found = next(
-                (box for box in free if box.x >= self._left and not any(map(box.touches, earlier))),
+                (
+                    box
+                    for box in clear
+                    if box.x >= self._left and not any(map(box.touches, earlier))
+                ),
                 None,
             )
             if found is None:
