@@ -12,6 +12,7 @@ begins, because a real cluster must keep running, and most visits end with the w
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from enum import Enum
+from itertools import filterfalse
 from typing import TYPE_CHECKING
 
 import attrs
@@ -19,12 +20,16 @@ from PySide6.QtCore import QObject
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session, is_fresh
+from raftviz.core.sim.units import duration_words
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.ui.base.files.controller import KEPT, DocumentController
+from raftviz.ui.base.files.controller import KEPT, UNTITLED, DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 
 if TYPE_CHECKING:
     from raftviz.files.session_file import SessionFile
+
+_MOST_SUSPENDED = 5
+"""Besides this number of the latest occupations, only the last one with each activity waits."""
 
 Resume = Callable[[], object]
 """A function that brings back what a part of the window has put away."""
@@ -62,8 +67,10 @@ class Occupation:
 WRITE_RAFT = Occupation(Activity.EXERCISE, Activity.EXERCISE.value)
 
 
-@attrs.frozen
-class _Suspension:
+@attrs.frozen(eq=False)
+class Suspension:
+    """An occupation that waits, with the functions that bring back its parts."""
+
     occupation: Occupation
     run: "SessionFile | None"
     """The user's own run. A lesson or a slide opens its run by itself."""
@@ -71,7 +78,7 @@ class _Suspension:
 
 
 class Activities(QObject):
-    """Knows the current activity, and the last suspended occupation with each activity."""
+    """Knows the current activity, and the suspended ones."""
 
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
         super().__init__(context.window)
@@ -79,7 +86,8 @@ class Activities(QObject):
         self._parts: list[Callable[[], Resume | None]] = []
         self.is_at_home = False
         self._begun = Occupation(Activity.RUN)
-        self._suspended: dict[Activity, _Suspension] = {}
+        self.suspended: list[Suspension] = []
+        """What the user can return to, the latest first."""
         self._is_continuing = False
         self._controller.session_closing.connect(self._begin_run)
 
@@ -94,7 +102,8 @@ class Activities(QObject):
         if begun.activity not in (Activity.RUN, Activity.PAGE):
             return begun
         if not is_fresh(filing.session) or filing.has_file:
-            return Occupation(Activity.RUN, filing.title)
+            unnamed = f"Your run at {duration_words(filing.session.time_us)}"
+            return Occupation(Activity.RUN, unnamed if filing.title == UNTITLED else filing.title)
         page = self._context.arrangement.page
         return Occupation(Activity.PAGE, panel_title(page)) if page else begun
 
@@ -103,19 +112,19 @@ class Activities(QObject):
         """The activity that the user sees. The home page counts as a page."""
         return Activity.PAGE if self.is_at_home else self.occupation.activity
 
-    @property
-    def suspended(self) -> list[Occupation]:
-        """The occupations to which ``resume`` can return, the latest first."""
-        return [suspension.occupation for suspension in reversed(self._suspended.values())]
+    def last(self, activity: Activity) -> Suspension | None:
+        """Return the latest suspended occupation with an activity, if there is one."""
+        return next((left for left in self.suspended if left.occupation.activity is activity), None)
 
     def can_resume(self, activity: Activity) -> bool:
         """Return whether an occupation with this activity is suspended."""
-        return activity in self._suspended
+        return self.last(activity) is not None
 
     @property
     def keeps_secrets(self) -> bool:
         """Whether the user has left an unfinished test, or other work that gives points."""
-        return any(occupation.keeps_secrets() for occupation in (self._begun, *self.suspended))
+        occupations = self._begun, *(left.occupation for left in self.suspended)
+        return any(occupation.keeps_secrets() for occupation in occupations)
 
     # Begin an activity
 
@@ -155,8 +164,7 @@ class Activities(QObject):
     def adopt(self, occupation: Occupation) -> None:
         """Make what the window shows a part of an occupation, which replaces its suspended version."""
         self._begun = occupation
-        if occupation in self.suspended:
-            self.forget(occupation.activity)
+        self.suspended = [left for left in self.suspended if left.occupation != occupation]
 
     def _begin_run(self) -> None:
         if not self._is_continuing:
@@ -170,27 +178,42 @@ class Activities(QObject):
         resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
         self._begun = Occupation(Activity.RUN)
         if occupation.title and (run or occupation.activity is not Activity.RUN):
-            self.forget(occupation.activity)
-            self._suspended[occupation.activity] = _Suspension(occupation, run, resumes[::-1])
+            self._keep(Suspension(occupation, run, resumes[::-1]))
+
+    def _keep(self, new: Suspension) -> None:
+        def is_outdated(old: Suspension) -> bool:
+            if old.occupation.activity is new.occupation.activity is Activity.RUN:
+                return old.run is new.run
+            return old.occupation == new.occupation
+
+        self.suspended = [new, *filterfalse(is_outdated, self.suspended)]
+        older = self.suspended[_MOST_SUSPENDED:]
+        self.suspended[_MOST_SUSPENDED:] = [
+            left for left in older if left is self.last(left.occupation.activity)
+        ]
 
     def resume(self, activity: Activity) -> None:
-        """Suspend the current occupation, and return to the suspended one with this activity."""
+        """Return to the latest suspended occupation with an activity, if there is one."""
+        if suspension := self.last(activity):
+            self.return_to(suspension)
+
+    def return_to(self, suspension: Suspension) -> None:
+        """Suspend the current occupation, and continue a suspended one."""
 
         def go_back() -> None:
-            suspension = self._suspended.pop(activity)
+            self.suspended.remove(suspension)
             self._suspend()
             self._begun = suspension.occupation
             with self.within():
                 if suspension.run is not None:
                     self._filing.take(suspension.run)
-                elif activity not in LESSON_ACTIVITIES:
+                elif suspension.occupation.activity not in LESSON_ACTIVITIES:
                     self._controller.open(Session.of_settings(FIRST_CLUSTER))
                 for resume in suspension.resumes:
                     resume()
             self._context.update_actions()
 
-        if self.can_resume(activity):
-            self._filing.keep_before(go_back)
+        self._filing.keep_before(go_back)
 
     def end(self, *activities: Activity) -> None:
         """If one of these activities is the current one, note that its feature has closed it."""
@@ -199,5 +222,6 @@ class Activities(QObject):
 
     def forget(self, *activities: Activity) -> None:
         """Offer no way back to the suspended occupations with these activities."""
-        for activity in activities:
-            self._suspended.pop(activity, None)
+        self.suspended = [
+            left for left in self.suspended if left.occupation.activity not in activities
+        ]

@@ -51,6 +51,17 @@ def test_a_reopened_lesson_replaces_its_suspended_run(use):
     assert not use("lesson", "summary", "lesson").activities.can_resume(Activity.LESSON)
 
 
+def test_two_occupations_with_one_activity_both_wait(use):
+    suspended = use("lesson", "case", "summary").activities.suspended
+    assert [left.occupation.activity for left in suspended] == [Activity.LESSON] * 2
+
+
+def test_a_new_activity_does_not_inherit_the_focus(use, person):
+    person.window.play_bar.slider.setFocus()
+    window = use("cluster")
+    assert window.focusWidget() is window.canvas
+
+
 def test_a_run_without_an_automatic_copy_stays_below_a_page(use, person):
     crash(person)
     run = person.session

@@ -1,6 +1,6 @@
 """Opens class plans, changes their slides, and saves each change at once."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -66,7 +66,8 @@ class ClassPlans(QObject):
         self._watcher.changed.connect(self._reread)
         self._activities = context.get(Activities)
         self._activities.add_part(self._suspend)
-        self._list_suspended: Callable[[], object] = nothing
+        self._listers: dict[str, Resume] = {}
+        """For the title of each suspended class, the function that lists its slides again."""
 
     @property
     def folder(self) -> Path | None:
@@ -141,13 +142,13 @@ class ClassPlans(QObject):
                 self.show.open(self.show.number, place.stop)
 
         self.close()
-        self._list_suspended = list_slides
+        self._listers[plan.title] = list_slides
         return resume
 
     def fetch_suspended(self) -> None:
         """If no plan is open, list the slides of the suspended class beside the run, which can become a slide."""
-        if self.show is None and self._activities.can_resume(Activity.CLASS):
-            self._list_suspended()
+        if self.show is None and (left := self._activities.last(Activity.CLASS)):
+            self._listers.pop(left.occupation.title)()
 
     def start_cluster(self) -> None:
         """Ask for a new cluster, and play it beside the slides."""

@@ -208,6 +208,7 @@ class HomeController(QObject):
             context.actions[id_].triggered.connect(self.leave)
         context.before_showing_panel.append(self._leave_for)
         context.get(ClassPlans).slide_shown.connect(self.leave)
+        self._controller.session_closing.connect(self._forget_focus)
         self._controller.session_changed.connect(self.leave)
         self._controller.said.connect(page.show_message)
         self._lessons.changed.connect(self._refresh)
@@ -226,7 +227,7 @@ class HomeController(QObject):
             sheet.offer_way_back(Activity.RUN.value)
         if isinstance(sheet, Overview) and (suspended := activities.suspended):
             sheet.offer_suspended(
-                [(left.title, partial(activities.resume, left.activity)) for left in suspended]
+                [(left.occupation.title, partial(activities.return_to, left)) for left in suspended]
             )
         if isinstance(sheet, Overview) and sheet.homework and self._lessons.homework_title:
             sheet.homework.about.setText(self._lessons.homework_title)
@@ -251,6 +252,10 @@ class HomeController(QObject):
             page.show_message(message)
 
     # Perform clicks
+
+    def _forget_focus(self) -> None:
+        """Let the stage of the next activity get the focus, and not a widget of the suspended one."""
+        self._focus = None
 
     def _leave_for(self, panel: str) -> None:
         """Leave the page for a panel. It opens in the suspended activity only if it needs this activity's run."""
