@@ -115,7 +115,11 @@ class Track:
         lane, arrow = head.spot[1], head.incoming
         if lane == NETWORK:
             return max(self.right, self.border) + spacing
-        x = max(self.border, self._lane_ends[lane])
+        # The line at the focus must not run through an earlier result.
+        is_apart = self.diagram.scope.is_focus(*head.spot) and not all(
+            it.station.is_plain for it in self._last
+        )
+        x = max(self.border, self.right if is_apart else self._lane_ends[lane])
         if self._last and head.is_plain and self._last[-1].station.is_plain:
             x = max(x, self._last[-1].box.x + _STAGGER * font)
         else:
