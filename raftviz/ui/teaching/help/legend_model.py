@@ -164,13 +164,23 @@ mark:read_index | Read index | A read waits at this server. The server must appl
     before it answers.
 
 Message diagram
-diagram:lane | Lane | The important events of a server, in their order from left to right. The lane has the
-    color of the server's term. Click an arrow or a mark to see why it happened.
+diagram:lane | Lane | The events of a server, from left to right, in the color of its term. Heartbeats and retries
+    that change nothing are left out. Click an arrow or a mark to see why it happened.
+diagram:start | Starting state | A lane begins with the log, the role and the term that its server already has.
+diagram:comb | Comb | If there is no room for arrows, the requests of one event share a line with a branch to each
+    receiver. Their responses have arrived, unless an arrow shows something else.
+diagram:answers | Yes, no | The server grants or rejects a request, such as a request for its vote.
 diagram:roles | Timeout, win, step down | The server starts an election, becomes the leader, or stops leading.
 diagram:entries | Append, delete | The server appends an entry to its log, or deletes one.
-diagram:storage | Save, commit, snapshot | The server saves to its disk, commits entries, or stores a snapshot.
+diagram:count | Commit, count | The leader commits entries. A commit or a win says how many copies or votes the
+    server has counted, including its own.
+diagram:shortfall | Too few responses | A hollow dot: the server has counted fewer votes, copies or confirmations
+    than it needs.
+diagram:ticket | Ticket | The server sends this result to a client.
+diagram:storage | Save, snapshot | The server saves to its disk, or stores a snapshot.
 diagram:faults | Crash, pause, restart | While the server does not run, its lane is dotted.
-diagram:stub | Not sent | A dashed line: the server has not sent this response. A lost message ends in a cross instead.
+diagram:cross | Cross | The message is lost, so this server never receives it.
+diagram:stub | Not sent | A dashed line: the server has not sent this response.
 
 Timeline
 band:follower | Follower | A thin line in the color of the term: the server is a follower.

@@ -26,7 +26,7 @@ from raftviz.ui.stage.ring.shape_painter import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_timers
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help.diagram_samples import LaneSample
+from raftviz.ui.teaching.help.diagram_samples import DiagramSample
 from raftviz.ui.teaching.help.legend_model import LegendRow, rows_for
 from raftviz.ui.teaching.help.legend_samples import Sample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
@@ -66,7 +66,7 @@ class SamplePainter:
                     paint_diagram(painter, sample, self._theme, self._style.font.family())
                 elif isinstance(sample, TimelinePicture):
                     paint_timeline_sample(painter, sample, self._style)
-                elif isinstance(sample, LaneSample):
+                elif isinstance(sample, DiagramSample):
                     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
                     typeface = QtTypeface(self._style.font.family())
                     paint_primitives(painter, sample.drawing(self._theme, typeface))

@@ -42,11 +42,11 @@ from raftviz.ui.stage.timeline.scene import (
     timeline_picture,
 )
 from raftviz.ui.stage.timeline.shown_messages import Stream
-from raftviz.ui.teaching.help.diagram_samples import DIAGRAM_SAMPLES, LaneSample
+from raftviz.ui.teaching.help.diagram_samples import DIAGRAM_SAMPLES, DiagramSample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
 LogsSample = tuple[Piece, ...]
-Sample = ClusterPicture | LogsSample | TimelinePicture | LaneSample
+Sample = ClusterPicture | LogsSample | TimelinePicture | DiagramSample
 
 _X, _Y = WIDTH / 2, HEIGHT / 2
 _TILE = Box(_X - 24, _Y - 20, 48, 40)

@@ -54,7 +54,7 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples, ring_samples
-from raftviz.ui.teaching.help.diagram_samples import LaneSample
+from raftviz.ui.teaching.help.diagram_samples import DiagramSample
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
@@ -325,7 +325,7 @@ class PageExport:
                 group = row
             elif slides := [at for at, kinds in enumerate(self._kinds) if kinds & {*row.kinds}]:
                 sample = row.sample
-                assert not isinstance(sample, LaneSample)  # No slide asks for these rows.
+                assert not isinstance(sample, DiagramSample)  # No slide asks for these rows.
                 if isinstance(sample, ClusterPicture):
                     spots = [*map(self._diagram.spot, shapes.whole(sample))]
                 else:
