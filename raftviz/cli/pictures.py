@@ -34,6 +34,7 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
     from raftviz.teaching.homework.assignment import Assignment
+    from raftviz.ui.teaching.share.picture import PictureContents
 
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
@@ -227,7 +228,8 @@ class _ExportOptions:
     "--size",
     type=_Size(),
     help="The size in pixels of an animation (default: 800x500), or of a picture before it is cropped (900x500). "
-    "With --stops, this is the size of a page (1280x720).",
+    "With --stops, this is the size of a page (1280x720). "
+    "Without this option, a diagram grows with its events, up to a width of 3000.",
 )
 @click.option(
     "--theme",
@@ -242,7 +244,7 @@ class _ExportOptions:
 @click.option(
     "--diagram",
     is_flag=True,
-    help="Let a picture show the important messages between --from and --to, with a lane for each server.",
+    help="Let a picture show what happened between --from and --to, with a lane for each server.",
 )
 @exit_on(UnreadableError)
 def export(
@@ -362,7 +364,6 @@ def _check_diagram_options(options: _ExportOptions) -> None:
 def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None:
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.share.diagram_picture import SHOWS_ONLY_END, period_sheet
-    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
 
     session, from_us = source.session(), ms(options.from_ms or 0)
     if options.to_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
@@ -371,9 +372,8 @@ def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None
         raise ShareError(
             f"the run ends at {session.time_us // 1_000} ms; choose an earlier time for --from"
         )
-    painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
-    sheet = period_sheet(session, from_us, session.time_us, painter)
-    run_with_progress("Writing", PictureExport(sheet, out, painter, session.title))
+    sheet = period_sheet(session, from_us, session.time_us, THEMES[options.theme], options.size)
+    _write_picture(sheet, session.title, options, out)
     if sheet.is_cut:
         click.echo(f"{SHOWS_ONLY_END} For earlier events, use --to or a wider --size.", err=True)
 
@@ -381,7 +381,6 @@ def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None
 def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     from raftviz.teaching.lessons.sharing.picture_pages import logs_only, shown_page
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
     from raftviz.ui.teaching.share.stop_painter import PAGE_SIZE, StopsExport
 
     if options.stops:
@@ -397,9 +396,17 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
         go_to(session, options.at_ms)
     page = shown_page(session)
     page = logs_only(page) if options.logs_only or source.is_logs_only() else page
-    painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
-    run_with_progress("Writing", PictureExport(page, out, painter, session.title))
+    _write_picture(page, session.title, options, out)
     return ""
+
+
+def _write_picture(page: "PictureContents", title: str, options: _ExportOptions, out: Path) -> None:
+    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
+
+    painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
+    run_with_progress("Writing", PictureExport(page, out, painter, title))
+    if warning := painter.font_warning(page):
+        click.echo(warning, err=True)
 
 
 def _run(

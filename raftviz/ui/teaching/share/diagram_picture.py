@@ -1,5 +1,9 @@
 """Lay out the message diagram of a part of a run for an exported picture."""
 
+from bisect import bisect_left
+from collections.abc import Sequence
+from functools import cache
+
 import attrs
 from PySide6.QtGui import QFont
 
@@ -8,12 +12,13 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.sharing.shared_run import ShareError, sides_of
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
-from raftviz.ui.teaching.share.picture import PicturePainter
+from raftviz.ui.teaching.share.picture import PICTURE_SIZE
 
 SHOWS_ONLY_END = "This period has too many events, so the diagram shows only its end."
 NOTHING_TO_DRAW = (
@@ -22,9 +27,43 @@ NOTHING_TO_DRAW = (
 ENDS_TOO_EARLY = "the period ends before it begins; choose an earlier start"
 NO_ROOM = "the diagram does not fit into this width; choose a larger size or other times"
 
+MAX_WIDTH = 3_000
+"""Without a chosen size, a diagram grows to this number of pixels before it begins later."""
+
+_TRIED_WIDTHS = range(600, MAX_WIDTH + 1, 100)
+
+_ROOMINESS = 1.5
+"""The tightest form has short labels and no gaps, so a picture is wider than it by this factor."""
+
+
+def exported_sheet(
+    scopes: Sequence[DiagramScope], theme: Theme, size: tuple[int, int] | None = None
+) -> DiagramSheet:
+    """Return the diagrams of one or two runs for a picture. Without a ``size``, their events set the width."""
+    drafts = [*map(DiagramDraft, scopes)]
+    sizes = DiagramSizes(QtTypeface(QFont().family()), round(FONT_PX * theme.text_scale))
+    if size is not None:
+        return lay_out(drafts, *size, sizes)
+    least_width, height = PICTURE_SIZE
+
+    @cache
+    def sheet_of(width: int) -> DiagramSheet:
+        return lay_out(drafts, width, height, sizes)
+
+    def has_each_event(width: int) -> bool:
+        sheet = sheet_of(width)
+        return sheet.is_whole and not any(
+            panel.places.diagram.joins_elections for panel in sheet.panels
+        )
+
+    if not has_each_event(MAX_WIDTH):
+        return sheet_of(MAX_WIDTH)
+    tightest = _TRIED_WIDTHS[bisect_left(_TRIED_WIDTHS, 1, key=has_each_event)]
+    return sheet_of(min(max(round(_ROOMINESS * tightest), least_width), MAX_WIDTH))
+
 
 def period_sheet(
-    session: Session, from_us: int, to_us: int, painter: PicturePainter
+    session: Session, from_us: int, to_us: int, theme: Theme, size: tuple[int, int] | None = None
 ) -> DiagramSheet:
     """Return the diagram between two times, or both diagrams of a comparison. Raises ShareError."""
     if from_us > to_us:
@@ -32,9 +71,7 @@ def period_sheet(
     scopes = [_scope(side, from_us, to_us) for side in sides_of(session)]
     if len(scopes) > 1:
         scopes = [attrs.evolve(scope, title=scope.end.branch.name) for scope in scopes]
-    width, height = painter.size
-    sizes = DiagramSizes(QtTypeface(QFont().family()), round(FONT_PX * painter.theme.text_scale))
-    sheet = lay_out([*map(DiagramDraft, scopes)], width, height, sizes)
+    sheet = exported_sheet(scopes, theme, size)
     if not sheet.panels:
         raise ShareError(NO_ROOM)
     if not any(panel.places.xs for panel in sheet.panels):

@@ -79,6 +79,11 @@ class _ImageForm(ExportForm):
     def _page(self) -> PictureContents:
         raise NotImplementedError
 
+    def _show_page(self, note: str) -> None:
+        page, theme = self._page(), self.theme.currentData()
+        self.note.setText(f"{PicturePainter(theme).font_warning(page)} {note}".lstrip())
+        self.previewed.emit(_cropped(page, theme))
+
     def save(self) -> None:
         """Ask for a file name and a format, and save the picture."""
         self.confirmed.emit()
@@ -109,7 +114,7 @@ class PictureForm(_ImageForm):
 
     def preview(self) -> None:
         """Show the picture."""
-        self.previewed.emit(_cropped(self._page(), self.theme.currentData()))
+        self._show_page(_PICTURE_FORMATS)
 
 
 class DiagramForm(_ImageForm):
@@ -120,7 +125,7 @@ class DiagramForm(_ImageForm):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(
-            context, "The important messages of a part of the run, with a lane for each server."
+            context, "What happened in a part of the run, with a lane for each server."
         )
         self.start, self.end = time_boxes(self.session, "diagram")
         self.start.setValue(0)  # The last second often has only heartbeats.
@@ -134,18 +139,17 @@ class DiagramForm(_ImageForm):
 
     def preview(self) -> None:
         """Show the diagram, or say why these times have none."""
-        theme, image = self.theme.currentData(), QImage()
+        period = ms(self.start.value()), ms(self.end.value())
         try:
-            self._sheet = period_sheet(
-                self.session, ms(self.start.value()), ms(self.end.value()), PicturePainter(theme)
-            )
+            self._sheet = period_sheet(self.session, *period, self.theme.currentData())
         except ShareError as error:
             self.note.setText(as_sentence(str(error)))
+            self.previewed.emit(QImage())
+            is_possible = False
         else:
-            image = _cropped(self._sheet, theme)
-            self.note.setText(SHOWS_ONLY_END if self._sheet.is_cut else _PICTURE_FORMATS)
-        self.possible.emit(not image.isNull())
-        self.previewed.emit(image)
+            self._show_page(SHOWS_ONLY_END if self._sheet.is_cut else _PICTURE_FORMATS)
+            is_possible = True
+        self.possible.emit(is_possible)
 
 
 _FORMATS = {

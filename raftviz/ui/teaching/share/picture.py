@@ -17,6 +17,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
@@ -74,6 +75,27 @@ class PicturePainter:
         with QPainter(image) as painter:
             self.paint(painter, page, area)
         return image
+
+    def svg(
+        self, page: PictureContents, area: QRect, title: str = "", description: str = ""
+    ) -> bytes:
+        """Return an area of a page as the contents of an SVG file."""
+        buffer, generator = QBuffer(), QSvgGenerator()
+        generator.setOutputDevice(buffer)
+        generator.setResolution(DPI)
+        generator.setSize(area.size())
+        generator.setViewBox(QRect(0, 0, area.width(), area.height()))
+        generator.setTitle(title)
+        generator.setDescription(description)
+        with QPainter(generator) as painter:
+            self.paint(painter, page, area)
+        return re.sub(
+            rb'(<(?:g|text) [^>]*font-family=")([^"]*)', _with_fallback, bytes(buffer.data().data())
+        )
+
+    def font_warning(self, page: PictureContents) -> str:
+        """If a page has boxes instead of letters, return which font to install. Its SVG has all painted texts."""
+        return missing_font_message(self.svg(page, self.whole(page)).decode())
 
     def paint(self, painter: QPainter, page: PictureContents, area: QRect) -> None:
         """Paint an area of a page. Its top left corner is at the origin of the painter."""
@@ -147,21 +169,11 @@ class PictureExport:
         return png_bytes(self.painter.image(page, area))
 
     def _svg(self, page: PictureContents, area: QRect) -> bytes:
-        buffer, generator = QBuffer(), QSvgGenerator()
-        generator.setOutputDevice(buffer)
-        generator.setResolution(DPI)
-        generator.setSize(area.size())
-        generator.setViewBox(QRect(0, 0, area.width(), area.height()))
-        generator.setTitle(self.title)
         if isinstance(page, DiagramSheet):
-            generator.setDescription(sheet_description(page))
+            description = sheet_description(page)
         else:
-            generator.setDescription(" ".join(side.sentence for side in page))
-        with QPainter(generator) as painter:
-            self.painter.paint(painter, page, area)
-        return re.sub(
-            rb'(<g [^>]*font-family=")([^"]*)', _with_fallback, bytes(buffer.data().data())
-        )
+            description = " ".join(side.sentence for side in page)
+        return self.painter.svg(page, area, self.title, description)
 
 
 def _with_fallback(font: re.Match[bytes]) -> bytes:

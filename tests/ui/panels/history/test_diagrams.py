@@ -79,7 +79,7 @@ def test_a_dialog_shows_all_causes(person, diagram):
     scope = scope_of(dialog.findChild(DiagramView))
     dialog.reject()
     person.return_to_window()
-    assert scope == diagram.choices[0]
+    assert scope == diagram.scope
 
 
 def test_the_timeline_numbers_the_last_moves_as_history_does(person, moves):

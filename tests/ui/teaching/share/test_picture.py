@@ -16,10 +16,17 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import paragraph
+from raftviz.ui.base.theme import missing_font
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.stage.diagram.drawing.glyphs import ONLY_THE_END
+from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
-from raftviz.ui.teaching.share.diagram_picture import NOTHING_TO_DRAW, SHOWS_ONLY_END, period_sheet
+from raftviz.ui.teaching.share.diagram_picture import (
+    MAX_WIDTH,
+    NOTHING_TO_DRAW,
+    SHOWS_ONLY_END,
+    period_sheet,
+)
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.export_form import ExportForm, RecordingForm
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PicturePainter
@@ -68,6 +75,21 @@ def exported(command: str) -> bytes:
     result = raftviz("export", *command.split())
     assert result.exit_code == 0, result.stderr
     return Path(command.split()[1]).read_bytes()
+
+
+def add_to_scenario(text: str) -> None:
+    with Path("own.raft").open("a", encoding="utf-8") as file:
+        file.write(text)
+
+
+def add_writes(count: int) -> None:
+    add_to_scenario("".join(f"request y={value}\nrun 60ms\n" for value in range(count)))
+
+
+def whole_run_sheet(size: tuple[int, int] | None = None) -> DiagramSheet:
+    session = RunSource.of(["own.raft"]).session()
+    session.go_to_end()
+    return period_sheet(session, 0, session.time_us, LIGHT, size)
 
 
 def texts_of(svg: bytes) -> list[str]:
@@ -128,7 +150,7 @@ def test_a_png_has_the_colors_of_the_theme() -> None:
 @pytest.mark.parametrize(("times", "has_entry"), [("--to 40", False), ("--from 50", True)])
 def test_a_diagram_shows_the_chosen_period(times: str, has_entry: bool) -> None:
     texts = texts_of(exported(f"own.raft a.svg --diagram {times}"))
-    assert ("x=7" in texts, "vote?" in texts) == (has_entry, not has_entry)
+    assert ("x=7" in texts, "vote? t1" in texts) == (has_entry, not has_entry)
 
 
 def test_the_svg_of_a_diagram_describes_its_events() -> None:
@@ -145,12 +167,63 @@ def test_the_pdf_of_a_diagram_has_no_pixels() -> None:
     assert b"/Subtype /Image" not in exported("own.raft a.pdf --diagram")
 
 
+def test_a_short_diagram_has_the_width_of_a_picture() -> None:
+    session = RunSource.of(["own.raft"]).session()
+    session.go_to_end()
+    assert period_sheet(session, 50_000, 150_000, LIGHT).width == PICTURE_SIZE[0]
+
+
+@pytest.mark.slow
+def test_a_diagram_grows_instead_of_beginning_later() -> None:
+    add_writes(12)
+    assert whole_run_sheet(PICTURE_SIZE).is_cut
+    assert whole_run_sheet().is_whole
+
+
+@pytest.mark.slow
+def test_a_grown_diagram_has_room_to_spare() -> None:
+    add_writes(7)
+    width = whole_run_sheet().width
+    assert width < MAX_WIDTH
+    assert whole_run_sheet((round(0.8 * width), PICTURE_SIZE[1])).is_whole
+
+
+def test_the_help_states_the_largest_width_of_a_diagram() -> None:
+    assert str(MAX_WIDTH) in raftviz("export", "--help").stdout
+
+
+@pytest.mark.slow
+def test_the_diagram_of_figure_8_is_whole() -> None:
+    assert ONLY_THE_END not in texts_of(exported("figure-8-moves a.svg --diagram"))
+
+
+@pytest.mark.slow
+def test_a_diagram_finds_the_events_before_many_heartbeats() -> None:
+    add_to_scenario("run 10s\n")
+    assert "vote? t1" in texts_of(exported("own.raft a.svg --diagram"))
+
+
+@pytest.mark.parametrize("option", ["", "--diagram"])
+def test_each_text_of_an_svg_has_a_generic_font(option: str) -> None:
+    texts = ET.fromstring(exported(f"own.raft a.svg {option}")).findall(".//{*}text")
+    last_fonts = {text.attrib["font-family"].split(", ")[-1] for text in texts}
+    assert last_fonts - {"monospace"} == {"sans-serif"}
+
+
+@pytest.mark.parametrize("options", [(), ("--diagram",)])
+@pytest.mark.parametrize(("value", "is_missing"), [("票", True), ("1", False)])
+def test_a_picture_names_its_missing_font(options, value, is_missing, monkeypatch) -> None:
+    monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+    add_to_scenario(f"request y={value}\nrun 60ms\n")
+    result = raftviz("export", "own.raft", "a.png", *options)
+    assert (result.exit_code, "Noto Sans CJK" in result.stderr) == (0, is_missing)
+
+
 @pytest.mark.slow
 def test_the_diagram_of_a_long_period_shows_its_end_and_says_so() -> None:
-    with Path("own.raft").open("a", encoding="utf-8") as file:
-        file.writelines(f"request y={value}\nrun 60ms\n" for value in range(20))
+    add_writes(50)
     assert SHOWS_ONLY_END in raftviz("export", "own.raft", "a.svg", "--diagram").stderr
-    assert {ONLY_THE_END, "y=19"} <= {*texts_of(Path("a.svg").read_bytes())}
+    assert {ONLY_THE_END, "y=49"} <= {*texts_of(Path("a.svg").read_bytes())}
 
 
 def test_a_diagram_omits_the_events_that_a_question_hides(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -158,8 +231,8 @@ def test_a_diagram_omits_the_events_that_a_question_hides(monkeypatch: pytest.Mo
     session.seek(40_000)
     asked = attrs.evolve(session.moment, secrecy=session.moment.secrecy.with_open_question)
     monkeypatch.setattr(Session, "moment", asked)
-    (panel,) = period_sheet(session, 0, 150_000, PicturePainter(LIGHT)).panels
-    assert max(panel.places.diagram.events) < asked.count < len(session.branch)
+    (panel,) = period_sheet(session, 0, 150_000, LIGHT).panels
+    assert max(panel.places.xs) < asked.count < len(session.branch)
 
 
 def test_an_animation_has_no_link() -> None:
@@ -275,7 +348,17 @@ class TestTheWindow:
     def test_a_diagram_can_be_saved(self, person, dialog, tmp_path) -> None:
         dialog.kinds["diagram"].click()
         self.save_svg(person, dialog, tmp_path / "mine")
-        assert "vote?" in texts_of((tmp_path / "mine.svg").read_bytes())
+        assert "vote? t1" in texts_of((tmp_path / "mine.svg").read_bytes())
+
+    def test_the_preview_names_a_missing_font(self, shared_window, monkeypatch) -> None:
+        monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+        add_to_scenario("request y=票\nrun 60ms\n")
+        session = RunSource.of(["own.raft"]).session()
+        session.go_to_end()
+        shared_window.open(session).window.command_actions["export-dialog"].trigger()
+        dialog = QApplication.activeModalWidget()
+        dialog.kinds["diagram"].click()
+        assert "Noto Sans CJK" in dialog.form.note.text()
 
     def test_an_empty_diagram_cannot_be_saved(self, dialog: ExportDialog) -> None:
         dialog.kinds["diagram"].click()
