@@ -17,6 +17,8 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.cli import commands
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.reference.questions import SUMMARY_GUIDE, WATCH_LINK
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
@@ -36,6 +38,7 @@ from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.ending_diagrams import LEAST_MOVES
 from raftviz.ui.stories.endings import EndingsView
@@ -55,8 +58,8 @@ SIZE = (1024, 640)
 DIAGRAM_SIZE = (740, 350)
 """The page *Help* is nearly this wide, so the words of a diagram stay legible."""
 
-DRAWN_MOVES = {"commit_any_term": 5, "read_unconfirmed": 6, "stale_term_accepted": 6}
-"""These diagrams begin earlier than their stories, to show where the entries come from."""
+DRAWN_MOVES = {"vote_never_saved": 4, "read_unconfirmed": 6, "stale_term_accepted": 6}
+"""These diagrams begin earlier than their stories, to show where the votes and entries come from."""
 
 ASSIGNMENT = f"""{graded_class.HEAD}\
 - 6 points: [Leader election](lesson:a-leader-falls)
@@ -338,23 +341,37 @@ def two_endings(window: MainWindow) -> QWidget:
     return endings
 
 
-def missing_rule(change: str, window: MainWindow) -> QWidget:
-    """Draw the story of a stored verdict. The guide has neither its numbered sentences nor Raft's run."""
+def with_marked_mistake(scope: DiagramScope) -> DiagramScope:
+    """Mark where the run parts from Raft's. A crash is no mistake, so mark the vote that it loses instead."""
+    branch, focus = scope.end.branch, scope.focus
+    if ChangeKind.CRASH not in kinds_of(branch[focus]):
+        return attrs.evolve(scope, focus_words="the mistake")
+    own = (number for number in range(focus) if branch[number].part == branch[focus].part)
+    vote = max(number for number in own if ChangeKind.VOTE in kinds_of(branch[number]))
+    return attrs.evolve(
+        scope, focus=vote, focus_words="the mistake: this vote is not saved", instead=None
+    )
+
+
+def missing_rule_scope(change: str) -> DiagramScope:
+    """Return the story of a stored verdict. The guide has neither its numbered sentences nor Raft's run."""
     endings = of_changed_rule(change, NO_SECRETS, DRAWN_MOVES.get(change, LEAST_MOVES)).endings
     assert endings is not None
     scope = endings[0].titled_scope
-    scope = attrs.evolve(
-        scope,
+    return attrs.evolve(
+        with_marked_mistake(scope),
         title="Without this rule",
-        focus_words="the mistake",
         stops=(scope.stops[0], scope.stops[-1]),
         numbers=("",),
     )
+
+
+def missing_rule(change: str, window: MainWindow) -> QWidget:
     frame = QWidget()
     view = DiagramView(window.looks.theme)
     view.setParent(frame)
     view.resize(*DIAGRAM_SIZE)
-    view.show_scopes([scope])
+    view.show_scopes([missing_rule_scope(change)])
     assert view.sheet is not None
     assert view.sheet.is_whole, change
     frame.resize(view.width(), round(view.sheet.height) + 6)

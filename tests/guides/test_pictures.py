@@ -2,13 +2,15 @@
 
 import pytest
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help.guide_page import PICTURE_LINK, picture_file
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from tests.guides.animation import ANIMATIONS
 from tests.guides.pictures import PICTURES
-from tests.guides.scenes import MISSING_RULES, SCENES
+from tests.guides.scenes import MISSING_RULES, SCENES, missing_rule_scope
 from tests.guides.tables import GUIDES
 
 TASK_GUIDES = [
@@ -29,6 +31,11 @@ def test_each_of_the_ten_rules_has_the_picture_of_its_run() -> None:
     changes = [rule.link.place for rule in raft_questions(SUMMARY_GUIDE).values() if rule.link]
     assert len(set(changes)) == 10
     assert changes == [*MISSING_RULES.values()]
+
+
+def test_the_picture_of_a_restart_blames_the_vote_instead_of_the_crash() -> None:
+    scope = missing_rule_scope(MISSING_RULES["forgotten-vote"])
+    assert ChangeKind.VOTE in kinds_of(scope.end.branch[scope.focus])
 
 
 def test_the_guides_show_exactly_the_scenes() -> None:
