@@ -17,12 +17,9 @@ from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OT
 
 _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 
-_LEAST_TEXT = 0.78
-"""If two diagrams must be shown together, their text can shrink to this part of its size."""
-
 
 class DiagramSwitch(QWidget):
-    """Until the user chooses, it shows the diagrams if they fit, and if the story does not prefer the ``cards``."""
+    """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``."""
 
     def __init__(self, cards: QWidget, *, shows_both: bool = False) -> None:
         """Create the widget. If it ``shows_both`` runs, it prefers the cards to one diagram at a time."""
@@ -30,7 +27,7 @@ class DiagramSwitch(QWidget):
         self.cards, self.diagram = cards, DiagramView(LIGHT)
         self._scopes: Sequence[DiagramScope] = ()
         self._wants_cards: bool | None = None
-        self._side, self._shows_both, self._font_px = 0, shows_both, self.diagram.font_px
+        self._side, self._shows_both = 0, shows_both
         self.switch = tool_button(SHOW_CARDS, tip="Switch between the messages and the logs")
         self.other_run = tool_button(SHOW_OTHER_RUN, tip="There is room for only one diagram")
         self.switch.clicked.connect(lambda: self.choose(cards=cards.isHidden()))
@@ -45,10 +42,10 @@ class DiagramSwitch(QWidget):
         for part in (cards, self.diagram, self.other_ending, self._buttons):
             part.setParent(self)
 
-    def show_scopes(self, scopes: Sequence[DiagramScope], *, prefers_cards: bool) -> None:
+    def show_scopes(self, scopes: Sequence[DiagramScope]) -> None:
         """Show another story, and forget what the user has chosen."""
         self._scopes, self._side = scopes, 0
-        self._wants_cards = True if prefers_cards else None
+        self._wants_cards = None
         self._arrange()
 
     def choose(self, *, cards: bool) -> None:
@@ -58,7 +55,7 @@ class DiagramSwitch(QWidget):
 
     def set_font_px(self, font_px: int) -> None:
         """Set the text size of the diagrams, for a slide."""
-        self.diagram.font_px = self._font_px = font_px
+        self.diagram.font_px = font_px
         self.other_ending.setStyleSheet(f"font-size: {font_px}px")
         self._arrange()
 
@@ -88,27 +85,15 @@ class DiagramSwitch(QWidget):
         self._place(self.diagram)
         self.diagram.show_only(None)
         self.diagram.show_scopes(self._scopes)
-        if self._shows_both and len(self._scopes) > 1:
-            if self._fit_both():
-                return True
-            self._show_alone(self._side)
-            return False
-        if self._is_whole or len(self._scopes) == 1:
-            return self._is_whole
-        is_other_whole = self._show_alone(1 - self._side)
-        return self._show_alone(self._side) and is_other_whole
-
-    def _fit_both(self) -> bool:
-        """Shrink the text until both diagrams are whole. If that fails, restore its size and return False."""
-        # The button shares the row in which the diagram explains a selection.
+        if self._is_whole:
+            return True
+        # To gain height, the button shares the row in which the diagram explains a selection.
         self.diagram.resize(self.size())
         self.diagram.row_margin = self._buttons.width()
-        for font_px in range(self._font_px, round(_LEAST_TEXT * self._font_px) - 1, -1):
-            self.diagram.font_px = font_px
-            if self._is_whole:
-                return True
-        self.diagram.font_px, self.diagram.row_margin = self._font_px, 0
-        return False
+        if self._is_whole or len(self._scopes) == 1:
+            return self._is_whole
+        can_take_turns = not self._shows_both and self._show_alone(1 - self._side)
+        return self._show_alone(self._side) and can_take_turns
 
     def _show_alone(self, side: int) -> bool:
         self._place(self.diagram, self._scopes[1 - side])
@@ -131,6 +116,7 @@ class DiagramSwitch(QWidget):
         left = self.width() - size.width()
         height = max(size.height(), line.heightForWidth(left) if line.text() else 0)
         top = self.height() - height
+        self.diagram.row_margin = 0
         picture.setGeometry(0, 0, self.width(), top)
         line.setGeometry(0, top, left, height)
         self._buttons.setGeometry(left, self.height() - size.height(), size.width(), size.height())

@@ -1,15 +1,11 @@
-"""Chooses what the diagrams of endings show, and whether the cards come first. This module needs no Qt."""
+"""Chooses what the diagrams of endings show. This module needs no Qt."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import count
 
 import attrs
 
-from raftviz.core.reference.rulebook import RULES
-from raftviz.core.sim.decisions.decision import LOG_UP_TO_DATE, OpenDecision
 from raftviz.core.sim.history import Moment
-from raftviz.raft.messages import RequestVoteRequest
-from raftviz.raft.variants import variant_named
 from raftviz.teaching.lessons.running.against_raft import same_stops_with_raft
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.search.verdict.model import StoryMove
@@ -27,27 +23,6 @@ SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN = (
 
 LEAST_MOVES = 3
 """A story begins at the move in which its bug matters, unless fewer moves than these would remain."""
-
-_LOG_RULES = "up-to-date", "entries-match", "replace-entries", "store-entries"
-_SNAPSHOT_RULES = "install", "compact"
-_MEMBER_RULES = "append-configuration", "one-change", "leave-cluster"
-_COMPARING_RULES = *_LOG_RULES, *_SNAPSHOT_RULES, *_MEMBER_RULES
-"""These rules of the rule book compare contents, which the cards show better than a diagram."""
-
-
-def decision_compares_contents(decision: OpenDecision) -> bool:
-    """Return whether the rule of a decision compares logs, snapshots or members."""
-    request, log = decision.flight.message, decision.server.log
-    if decision.case is LOG_UP_TO_DATE and isinstance(request, RequestVoteRequest):
-        # This case covers each granted vote, also if the logs end alike.
-        return (request.last_log_index, request.last_log_term) != (log.last_index, log.last_term)
-    return decision.case.rule in _COMPARING_RULES or bool(decision.members.outgoing)
-
-
-def change_compares_contents(changes: Iterable[str]) -> bool:
-    """Return whether one of the changed rules compares logs, snapshots or members."""
-    functions = {function.__name__ for rule in _COMPARING_RULES for function in RULES[rule].code}
-    return any(functions.intersection(variant_named(change).changed_rules) for change in changes)
 
 
 def first_played(moves: Sequence[StoryMove], least_moves: int = LEAST_MOVES) -> int:

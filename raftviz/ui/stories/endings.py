@@ -83,7 +83,7 @@ class EndingsView(Overlay):
         self.view = DiagramSwitch(cards, shows_both=story.shows_both)
         self.view.diagram.set_theme(stage.theme)
         scopes = [side.titled_scope for side in endings]
-        self.view.show_scopes(scopes, prefers_cards=story.prefers_cards)
+        self.view.show_scopes(scopes)
         column_layout(self, (self.view, 1), self._explanation, margins=(10, 6, 10, 4), spacing=2)
         self._explanation.setVisible(bool(explanation))
 

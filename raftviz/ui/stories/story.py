@@ -42,14 +42,12 @@ class SideStory:
     outcome: str = ""
     endings: tuple[RunEnding, ...] | None = None
     """The ending of the wrong answer or rule, and Raft's ending. An idea that changes no rule has only one."""
-    prefers_cards: bool = False
-    """Whether the endings begin with their cards, because a diagram would miss the point."""
     is_by_author: bool = False
     """Whether the sentences come from the text of a lesson."""
     skips_moves: bool = False
     """Whether the story begins with its conclusion. *Play* still shows the moves."""
     shows_both: bool = False
-    """Whether both endings must be visible at once, even if this needs smaller diagrams or the cards."""
+    """Whether both endings must be visible at once, even if this needs the cards."""
     has_premise: bool = False
     """Whether the moves make sense only to a user who has read the opening."""
     turning_texts: tuple[str, ...] = ()

@@ -38,7 +38,6 @@ from raftviz.ui.stories.ending_diagrams import (
     WITH_RAFTS_RULE,
     WITH_YOUR_RULE,
     beside_raft,
-    change_compares_contents,
     first_played,
 )
 from raftviz.ui.stories.session import ContinuationSession
@@ -255,4 +254,4 @@ class StoryView(QWidget):
             attrs.evolve(changed, title=WITH_YOUR_RULE, tone="broken"),
             attrs.evolve(rafts, title=WITH_RAFTS_RULE, tone="good"),
         )
-        self.view.show_scopes(scopes, prefers_cards=change_compares_contents(run.moment.variants))
+        self.view.show_scopes(scopes)

@@ -31,8 +31,6 @@ from raftviz.ui.stories.ending_diagrams import (
     WITH_RAFTS_RULE,
     WITH_YOUR_RULE,
     beside_raft,
-    change_compares_contents,
-    decision_compares_contents,
     decision_scope,
     first_played,
 )
@@ -94,7 +92,6 @@ def of_decision(
         yours,
         opening,
         endings=endings,
-        prefers_cards=decision_compares_contents(decision),
         has_premise=has_premise,
         has_bad_luck=has_bad_luck,
     )
@@ -156,7 +153,6 @@ def of_changed_rule(
         run,
         "Here is another cluster, whose servers have this bug.",
         endings=endings,
-        prefers_cards=change_compares_contents([variant]),
     )
 
 

@@ -22,7 +22,6 @@ from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stories.ending_diagrams import (
     WITH_RAFTS_RULE,
     beside_raft,
-    change_compares_contents,
     scope_of,
 )
 from raftviz.ui.stories.ending_tables import harm_tables
@@ -62,8 +61,7 @@ def of_idea(
     breaks_rule = bool(changes) or run.moment.network.is_overruled
     endings = _endings(run, idea, start, may_compare=is_open and breaks_rule)
     run.rewind()
-    prefers_cards = is_open and change_compares_contents(changes)
-    return SideStory(run, idea.opening, idea.ending, endings, prefers_cards, is_by_author=True)
+    return SideStory(run, idea.opening, idea.ending, endings, is_by_author=True)
 
 
 def _endings(
@@ -99,8 +97,7 @@ def refutation(answer: Answer, run: LessonRun) -> SideStory | None:
         idea = misjudged_election(answer, home)
     if idea and idea_error(idea, home, answer.asked_at) is None:
         story = of_idea(home, answer.asked_at, idea, of_story(known), question.own_server)
-        # In a misjudged election, the voters compare logs.
-        return story if written else attrs.evolve(story, prefers_cards=True, is_by_author=False)
+        return story if written else attrs.evolve(story, is_by_author=False)
     for variant, sentence in implied_beliefs(answer).items():
         if variant not in hidden_variants(run.lesson, run.steps):
             story = of_changed_rule(variant, of_story(known))

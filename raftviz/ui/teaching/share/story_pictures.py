@@ -112,7 +112,7 @@ def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
         "hasPremise": story.has_premise,
         "endings": endings,
         "diagrams": [*map(pictures.diagram, sheets)],
-        "prefersCards": story.prefers_cards or not all(map(_is_whole, sheets)),
+        "prefersCards": not all(map(_is_whole, sheets)),
         "switches": _SWITCHES,
     }
 

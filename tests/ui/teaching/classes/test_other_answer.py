@@ -226,7 +226,6 @@ def test_the_other_ending_never_shows_only_one_run(person: Person, tmp_path: Pat
         view.resize(view.width(), height)
         view.show_scopes(
             [side.titled_scope for side in show.wrong_answer.player.story.endings],
-            prefers_cards=False,
         )
         assert not view.shows_only_first
 

@@ -49,8 +49,8 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
     notes = mark.notes
     is_told = scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.text
     if own and own[0] is scope.harms[0] and signs == mark.signs and is_told:
-        texts = harm_at(after, own).notes_of(mark.lane)[:1]
-        notes += tuple(LaneNote("harm", text, harmed_at=mark.number) for text in texts)
+        if text := ", ".join(harm_at(after, own).notes_of(mark.lane)):
+            notes += (LaneNote("harm", text, harmed_at=mark.number),)
     return attrs.evolve(mark, signs=signs, notes=notes)
 
 

@@ -32,7 +32,6 @@ from raftviz.tools.consequences.delay import still_waiting
 from raftviz.ui.stories.ending_diagrams import (
     WITH_RAFTS_RULE,
     beside_raft,
-    change_compares_contents,
 )
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession
@@ -73,7 +72,6 @@ def story_against_raft(home: Session, win: ChangedRuleWin) -> SideStory:
         raft,
         opening,
         endings=_endings(changed, raft, repetition),
-        prefers_cards=not win.hides_rule and change_compares_contents(win.end.variants),
         turning_texts=(*_turning_texts(turning_move, win),) if turning_move else (),
     )
 
