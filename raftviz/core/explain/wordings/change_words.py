@@ -188,6 +188,20 @@ IGNORED_LABEL, INTERRUPTED_LABEL = "ignored", "crashes mid-write"
 
 APPOINTED_LABEL = "leads[ <term> {term}]"
 
+LABELS_WITH_TERMS = {
+    **dict.fromkeys((Kind.APPEND, Kind.COPY), "stores[ in <term> {term}]"),
+    Kind.VOTE: "votes[ in <term> {term}]",
+    Kind.ELECTION: "own vote",
+}
+"""What signs mean for a followed entry. Its fate depends on the terms of copies and votes."""
+
+LABELS_WITHOUT_ARROW = {
+    **dict.fromkeys((Kind.COPY, Kind.INSTALL), "from {other}"),
+    **dict.fromkeys((Kind.VOTE, Kind.REPEATED_VOTE, Kind.PRE_VOTE), "to {other}"),
+    **dict.fromkeys((Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION), "to {other}"),
+}
+"""The words beside a tile, a “yes” or a “no” if the sender of the request has no lane."""
+
 LABELS_OF_DECISIONS = {
     why.IGNORE_STALE_RESPONSE: "ignored[: old <term>]",
     why.IGNORE_REJECTION: IGNORED_LABEL,

@@ -26,6 +26,8 @@ _FORMER_WORDS = (
     # Members, votes and state machines
     "voter voters old new names voted refuses refused ignores ignored applied skipped request +",
     "free none members",
+    # The marks of a diagram
+    "stores timeouts tickets results",
 )
 
 _REWORDED = frozenset(" ".join(_FORMER_WORDS).split())

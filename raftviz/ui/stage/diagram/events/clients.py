@@ -5,8 +5,11 @@ from collections.abc import Iterator
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at, tickets_for_one_seat
+from raftviz.core.explain.wordings.change_words import LABELS
 from raftviz.core.explain.wordings.message_words import answered_command
-from raftviz.core.sim.events import Lost
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.sim.actions.types import Request
+from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -19,6 +22,9 @@ from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
 _LONGEST_TEXT, _MOST_TICKETS = 22, 2
+
+_SEARCHED_ENTRIES = 50
+"""A request counts as repeated if a log has it among this number of last entries."""
 
 
 class ClientNotes:
@@ -67,14 +73,45 @@ class ClientNotes:
         end, flight = self._end, ended_flight(self._end.branch[number])
         if not (flight and isinstance(flight.message, ClientRequest)) or end.secrecy.hides_clients:
             return
-        command, host = flight.message.command, end.branch[number].before
-        text, is_numbered = self._scope.words_of(flight).label, end.secrecy.shows("sessions")
-        log = host.server.log if isinstance(host, Host) else ()
-        is_repeat = any(entry.command == command for entry in log)
-        if is_repeat or is_numbered:
-            text = f"request {command.serial}{' again' * is_repeat}: {text}"
-        if is_repeat or is_numbered or not has_tile:
+        command, hosts = flight.message.command, moment_after(end, number).state.hosts.values()
+        serials = {
+            entry.command.serial
+            for host in hosts
+            for entry in host.server.log.slice(
+                max(1, host.server.log.last_index - _SEARCHED_ENTRIES), host.server.log.last_index
+            )
+            if entry.command
+            and (entry.command.client, entry.command.text) == (command.client, command.text)
+        }
+        again = " again" * (command.serial in serials)
+        text = "" if has_tile else self._scope.words_of(flight).label
+        # Two runs can differ in how they treat equal commands, which only their numbers tell apart.
+        if end.secrecy.shows("sessions") or (serials and self._scope.other_end):
+            text = ": ".join(filter(None, (f"request {command.serial}{again}", text)))
+        elif again:
+            text = f"{text or 'asks'}{again}"
+        if text:
             yield LaneNote("request", text)
+
+    def refusal(self, number: int) -> EventMark | None:
+        """Return the “no” to a request that the whiteboard does not send, because its receiver does not lead."""
+        end, event = self._end, self._end.branch[number].event
+        act = event.act if isinstance(event, Acted) else None
+        if (
+            not (isinstance(act, Request) and isinstance(act.target, int))
+            or end.secrecy.hides_clients
+        ):
+            return None
+        before = moment_after(end, number)
+        host = before.state.hosts.get(act.target)
+        if (
+            not (before.network.is_whiteboard and host and host.is_up)
+            or host.server.leader_id == host.id
+        ):
+            return None
+        words = LABELS[Kind.REDIRECT if end.secrecy.shows("roles") else Kind.REFUSAL]
+        notes = LaneNote("request", elided(act.command, _LONGEST_TEXT)), LaneNote("words", words)
+        return EventMark(number, host.id, Kind.REDIRECT, (LaneSign("no", "no"),), notes)
 
     def loss(self, number: int) -> EventMark | None:
         """Return the cross of a client's request or result that the network has lost in an event."""
@@ -83,7 +120,8 @@ class ClientNotes:
             return None
         flight = event.flight
         if isinstance(flight.message, ClientResponse):
-            words = "answer never arrives"
+            command = answered_command(self._end, flight, flight.message.serial)
+            words = "ticket lost" if passenger_of(command) else "result lost"
         elif isinstance(flight.message, ClientRequest) and self._is_first_attempt(flight):
             words = f"“{self._scope.words_of(flight).label}” never arrives"
         else:

@@ -20,7 +20,7 @@ def shows_count(what: Counted, moment: Moment) -> bool:
     return secrecy.shows("other_servers") and secrecy.shows_commits and not secrecy.hides_cards
 
 
-def count_words(count: QuorumCount | None, scope: DiagramScope) -> str:
+def count_words(count: QuorumCount | None, scope: DiagramScope, *, is_short: bool = False) -> str:
     """Return how many servers have agreed, or an empty text. Those without a lane are named."""
     if count is None or not shows_count(count.what, scope.end):
         return ""
@@ -29,8 +29,9 @@ def count_words(count: QuorumCount | None, scope: DiagramScope) -> str:
         old, new = (len(group.agreed) for group in count.groups)
         words = f"{old} old + {counted(new, f'new {count.what.value}')}"
     elif len(count.voters) != len(scope.end.servers):
-        words += f" of {counted(len(count.voters), 'member')}"
-    unseen = [server for server in count.agreed if scope.servers and server not in scope.servers]
+        agreed, voters = len(count.groups[-1].agreed), len(count.voters)
+        words = f"{agreed} of {voters}" if is_short else f"{words} of {counted(voters, 'member')}"
+    unseen = [*filter(scope.excludes, count.agreed)]
     return f"{words}, with {listed([*map(scope.end.naming.name, unseen)])}" if unseen else words
 
 

@@ -32,10 +32,16 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
         return mark
     own = [harm for harm in scope.harms if harm.event == mark.number]
     after = moment_after(scope.end, mark.number + 1)
+    before, host = scope.end.branch[mark.number].before, after.state.hosts[mark.lane]
+    applied = before.server.last_applied if isinstance(before, Host) and host.is_up else 0
 
     def harmed_at(sign: LaneSign) -> int:
         if sign.kind is Kind.WIN:
             return rivalry_at(scope, mark.lane, sign.term)
+        if sign.form == "struck" and sign.indexes[0] <= applied:
+            return next(
+                (harm.event for harm in scope.harms if harm.event >= mark.number), mark.number
+            )
         is_lost = sign.form == "struck" and any(
             entry.index in sign.indexes for harm in own for entry in harm.lost
         )
@@ -48,8 +54,13 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
     signs = tuple(sign._replace(harmed_at=harmed_at(sign)) for sign in mark.signs)
     notes = mark.notes
     is_told = scope.end.secrecy.shows_commits and scope.end.secrecy.shows_terms and not scope.text
-    if own and own[0] is scope.harms[0] and signs == mark.signs and is_told:
-        if text := ", ".join(harm_at(after, own).notes_of(mark.lane)):
+    has_red_crown = rivalry_at(scope, mark.lane, 0) < NEVER
+    if own and not has_red_crown and own[0] is scope.harms[0] and signs == mark.signs and is_told:
+        lines = harm_at(after, own).notes_of(mark.lane)
+        has_ticket = any(
+            note.form == "ticket" for note in notes
+        )  # It says what the first of two lines does.
+        if text := ", ".join(lines[-1:] if has_ticket else lines):
             notes += (LaneNote("harm", text, harmed_at=mark.number),)
     return attrs.evolve(mark, signs=signs, notes=notes)
 

@@ -5,7 +5,7 @@ from itertools import pairwise, permutations
 from operator import ne
 from typing import NamedTuple
 
-from raftviz.core.explain.findings.member_changes import change_at, changes_in_log
+from raftviz.core.explain.findings.member_changes import SOME_CHANGE, change_at, changes_in_log
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
@@ -120,5 +120,9 @@ def log_tiles(
             is_in_memory=shows_disk and host.disk.durable.log.term_at(entry.index) != entry.term,
             is_harmed=(lane, entry.index) in harm.tiles,
         )
-        tiles[entry.index] = with_change(look, change_at(members, entry.index))
+        if change := change_at(members, entry.index):
+            # Unlike a card, a lane has no line about members that would explain “++”.
+            worded = (label for label in change.labels if any(map(str.isalnum, label)))
+            look = with_change(look, change._replace(labels=(*worded, SOME_CHANGE)))
+        tiles[entry.index] = look
     return tiles

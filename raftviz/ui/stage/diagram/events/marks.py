@@ -1,6 +1,6 @@
 """Turn the changes of an event into one mark: its signs on the lane, and the notes beside them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -13,6 +13,8 @@ from raftviz.core.explain.wordings.change_words import (
     INTERRUPTED_LABEL,
     LABELS,
     LABELS_OF_DECISIONS,
+    LABELS_WITH_TERMS,
+    LABELS_WITHOUT_ARROW,
     MISSING_LABELS,
     SAVED,
     UNSAVED,
@@ -22,14 +24,14 @@ from raftviz.core.explain.wordings.count_text import saving_words
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import APPOINTED
-from raftviz.core.sim.history import Record
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.moment_counts import event_counts
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.raft.messages import AppendEntriesResponse, carries_data
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import (
@@ -40,6 +42,7 @@ from raftviz.ui.stage.diagram.events.contrast import (
 from raftviz.ui.stage.diagram.events.counts import count_words
 from raftviz.ui.stage.diagram.events.faults import network_mark
 from raftviz.ui.stage.diagram.events.harms import with_harm
+from raftviz.ui.stage.diagram.events.messages import ended_flight
 from raftviz.ui.stage.diagram.events.model import DOT, EventMark, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.tiles import changed_tiles, entry_label
@@ -109,26 +112,49 @@ class MarkMaker:
         is_result = any(map(_is_result, changes))
         counts = event_counts(moment_after(self._end, number + 1), record) if is_result else {}
         labels = {it.kind: self._label(it, counts) for it in changes if it.kind in _WITH_WORDS}
-        labels |= {
-            it.kind: scope.words_of(response).reason
-            for it in changes
-            if response and it.kind in REFUSALS
-        }
+        answers = dict(self._answers(changes, response))
         if Kind.DECISION in self._shown and _is_too_old_for_reads(record):
             labels[Kind.DECISION] = IGNORED_LABEL
-        told = (
-            decision_labels(scope, labels, self._shown)
-            if number == scope.focus
-            else labels.values()
-        )
-        if words := ", ".join(dict.fromkeys(filter(None, told))):
-            votes = count_words(counts.get(Counted.VOTES), scope)
-            short = f"wins: {votes}" if votes and words == labels.get(Kind.WIN) else ""
-            yield LaneNote("words", words, self._term(record.after) * is_result, short=short)
+        if number == scope.focus:
+            texts = [(_joined(decision_labels(scope, labels | answers, self._shown)), "")]
+        else:
+            short = labels | {
+                it.kind: self._label(it, counts, is_short=True)
+                for it in changes
+                if it.kind in _COUNTED
+            }
+            # In one note, the reason for a “no” would read like the reason for stepping down.
+            texts = [
+                (_joined(labels.values()), _joined(short.values())),
+                (_joined(answers.values()), ""),
+            ]
+        term = self._term(record.after) * is_result
+        if notes := [LaneNote("words", text, term, short=brief) for text, brief in texts if text]:
+            yield from notes
         elif not (is_result or record.has(extensions.TAKE_OVER)):
-            yield from (LaneNote("hint", _HINTS[it.kind]) for it in changes if it.kind in _HINTS)
+            yield from (LaneNote("hint", hint) for hint in map(self._hint, changes) if hint)
         if number == scope.focus and scope.values:
             yield LaneNote("values", scope.values)
+
+    def _answers(
+        self, changes: Sequence[Change], response: Flight | None
+    ) -> Iterator[tuple[Kind, str]]:
+        """Yield the reason for a refusal, or the sender of a request that has no arrow."""
+        for change in changes:
+            if change.kind in LABELS_WITHOUT_ARROW and self._scope.excludes(change.source):
+                yield (
+                    change.kind,
+                    change_label(LABELS_WITHOUT_ARROW[change.kind], change, self._end),
+                )
+            elif response and change.kind in REFUSALS:
+                yield change.kind, self._scope.words_of(response).reason
+
+    def _hint(self, change: Change) -> str:
+        """Name a sign. A copy of the followed entry tells its server's term, which its color does not."""
+        is_copy = change.kind in LABELS_WITH_TERMS and self._scope.entry in change.entries
+        if is_copy and not self._end.secrecy.hides_explanations:
+            return change_label(LABELS_WITH_TERMS[change.kind], change, self._end)
+        return _HINTS.get(change.kind, "")
 
     def _mark_without_decision(self, number: int, record: Record) -> EventMark | None:
         scope, before, after = self._scope, record.before, record.after
@@ -141,7 +167,9 @@ class MarkMaker:
             words = "".join(decision_labels(scope, {}, self._shown))
             notes = (LaneNote("words", words),) if words else ()
             return EventMark(number, scope.instead[0].record.part, Kind.DETAIL, notes=notes)
-        if isinstance(before, Network) and isinstance(after, Network):
+        if is_refused_action(record):
+            return self.clients.refusal(number) if Kind.REDIRECT in self._shown else None
+        if isinstance(before, Network) and isinstance(after, Network) and not ended_flight(record):
             return network_mark(number, before, after, self._end.naming)
         return self.clients.loss(number) if Kind.RESPONSE in self._shown else None
 
@@ -155,7 +183,10 @@ class MarkMaker:
         if kind is Kind.DECISION:
             reason = change.because and change.because.reason
             is_secret = reason is why.HOLD_COMMIT and Kind.COMMIT not in self._shown
-            is_idle = reason is why.IGNORE_REJECTION and change.number != scope.focus
+            is_idle = change.number != scope.focus and (
+                reason is why.IGNORE_REJECTION
+                or (reason is why.HOLD_COMMIT and not _counts_new_copy(change))
+            )
             return reason in LABELS_OF_DECISIONS and not (is_secret or is_idle)
         if kind in SAVES:
             return scope.shows_disks and kind is not Kind.SAVED_TERM
@@ -163,6 +194,9 @@ class MarkMaker:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
             return responds or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
+        if kind is Kind.REJECTION and scope.excludes(change.source):
+            request = ended_flight(change.record)
+            return request is not None and carries_data(request.message)
         if kind is Kind.REJECTION and scope.entry:
             return not change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
         return not change.entries or any(map(scope.follows, change.entries))
@@ -186,10 +220,12 @@ class MarkMaker:
             signs = [*(signs or [DOT]), LaneSign("term", f"t{term}", term)]
         return signs
 
-    def _label(self, change: Change, counts: dict[Counted, QuorumCount]) -> str:
+    def _label(
+        self, change: Change, counts: dict[Counted, QuorumCount], *, is_short: bool = False
+    ) -> str:
         kind, reason = change.kind, change.because and change.because.reason
         what = Counted.READ if reason is extensions.ANSWER_READS else _COUNTED.get(kind)
-        count = count_words(counts.get(what) if what else None, self._scope)
+        count = count_words(counts.get(what) if what else None, self._scope, is_short=is_short)
         if reason is why.HOLD_COMMIT:
             copies = count_words(counts.get(Counted.COPIES), self._scope)
             is_old = (held := counts.get(Counted.COPIES)) and not held.is_changed
@@ -201,13 +237,17 @@ class MarkMaker:
         if kind is Kind.ELECTION:
             return count
         if kind is Kind.COMMIT:
-            log = change.server.log
-            is_last = change.value >= log.last_index and change.number != self._scope.focus
-            words = (
-                "commits"
-                if is_last or self._end.secrecy.hides_cards
-                else f"commits {entry_label(change.entries[-1], log, self._end)}"
-            )
+            log, last = change.server.log, change.entries[-1:]
+            is_evident = change.value >= log.last_index and all(map(self._scope.follows, last))
+            words = "commits"
+            if (
+                last
+                and (change.number == self._scope.focus or not is_evident)
+                and not self._end.secrecy.hides_cards
+            ):
+                words += f" {entry_label(last[0], log, self._end)}"
+        elif kind is Kind.WIN and count and is_short:
+            words = "wins"
         else:
             words = change_label(self._template(change), change, self._end)
         return ": ".join(filter(None, (words, count)))
@@ -232,6 +272,33 @@ class MarkMaker:
         if change.because and Kind.DECISION in self._shown:
             return LABELS_OF_DECISIONS.get(change.because.reason, LABELS.get(kind, ""))
         return LABELS.get(kind, "")
+
+
+def meanings_of(mark: EventMark, moment: Moment) -> Iterator[str]:
+    """Yield words for a mark that a lesson can quote even where only its signs have room."""
+    record, shown = moment.branch[mark.number], shown_kinds(moment)
+    yield from (note.text for note in mark.notes if note.form != "ticket")
+    for change in changes_of(record, mark.number) if record.part == mark.lane else ():
+        for labels in (LABELS, LABELS_WITH_TERMS):
+            if change.kind in shown & _MARKED & labels.keys():
+                yield change_label(labels[change.kind], change, moment)
+    if mark.kind is Kind.DECISION and record.has(why.HOLD_COMMIT):
+        yield MISSING_LABELS[Kind.COMMIT]
+
+
+def _joined(labels: Iterable[str]) -> str:
+    return ", ".join(dict.fromkeys(filter(None, labels)))
+
+
+def _counts_new_copy(held: Change) -> bool:
+    """Return whether a leader has just learned of a further copy of the entry that it does not commit."""
+    before, index = held.record.before, held.because and held.because.values.get("index")
+    old, new = before.server.role if isinstance(before, Host) else None, held.server.role
+    if not (isinstance(old, Leader) and isinstance(new, Leader) and isinstance(index, int)):
+        return True
+    return any(
+        old.match_index.get(server, 0) < index <= match for server, match in new.match_index.items()
+    )
 
 
 def _in_order(record: Record, number: int) -> list[Change]:

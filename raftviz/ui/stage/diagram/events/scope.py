@@ -57,8 +57,19 @@ class DiagramScope:
 
     @cached_property
     def harm(self) -> Harm:
-        """What is red at the ``end``."""
-        return NO_HARM if self.end.secrecy.hides_harm else harm_at(self.end, self.violations)
+        """What is red at the ``end``. A server that has merely stored a disputed entry has no red tile."""
+        end = self.end
+        if end.secrecy.hides_harm:
+            return NO_HARM
+        harm = harm_at(end, self.violations)
+        involved = {server for it in self.violations for server in it.servers}
+        involved |= {end.branch[it.earlier].part for it in self.harms if it.earlier >= 0}
+        tiles = frozenset(
+            (server, index)
+            for server, index in harm.tiles
+            if server in involved or index <= end.state.hosts[server].server.commit_index
+        )
+        return attrs.evolve(harm, tiles=tiles)
 
     @cached_property
     def harms(self) -> list[Violation]:
@@ -69,6 +80,10 @@ class DiagramScope:
     def is_focus(self, number: int, lane: int) -> bool:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
+
+    def excludes(self, server: int) -> bool:
+        """Return whether an author has left out the lane of a server."""
+        return bool(self.servers) and server > 0 and server not in self.servers
 
     def follows(self, entry: Entry) -> bool:
         """Return whether an entry gets tiles."""

@@ -13,6 +13,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
+from raftviz.ui.stage.diagram.layout.frame import frame_of
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
@@ -44,11 +45,13 @@ def fitting_moves(
     sizes: DiagramSizes,
     first: int = 0,
 ) -> DiagramScope:
-    """Return as many of the last moves as fit, and at least one."""
+    """Return as many of the last moves as fit beside the logs, which tell the terms, and at least one."""
 
     def is_too_many(count: int) -> bool:
         draft = DiagramDraft(moves_scope(end, violations, count, first))
-        return not lay_out([draft], width, height, sizes).is_whole
+        sheet = lay_out([draft], width, height, sizes)
+        logs = frame_of([draft.diagram()], width, height, sizes, None).log_columns
+        return not sheet.is_whole or sheet.log_columns != logs
 
     counts = range(2, len(moves_scope(end, (), _MOST_MOVES, first).numbers) + 1)
     return moves_scope(end, violations, 1 + bisect_left(counts, 1, key=is_too_many), first)

@@ -47,6 +47,8 @@ class GrowingDiagram:
                 stops.append(stop)
         sheet = self._laid_out(diagram, stops[-1])
         if sheet.is_cut:
+            # The sheet of a later question has no places for what this question hides.
+            stops = [nearest, *(stop for stop in stops[1:] if stop.moment.secrecy == now.secrecy)]
             whole = bisect_left(stops, 1, key=lambda stop: self._laid_out(diagram, stop).is_cut)
             sheet = self._laid_out(diagram, stops[max(0, whole - 1)])
         return sheet if sheet.panels else None
@@ -70,6 +72,7 @@ class GrowingDiagram:
             sheet = sheet if whole.is_cut else whole
         if sheet.height <= height:
             return sheet
+        # Slides and paper cannot scroll, so this is the only way to show all lanes of a large cluster.
         smaller = max(1, int(sheet.sizes.font * height / sheet.height))
         return lay_out(drafts, *self._size, DiagramSizes(self._typeface, smaller))
 

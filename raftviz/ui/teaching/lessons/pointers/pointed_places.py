@@ -27,9 +27,10 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing, Label
 from raftviz.ui.stage.diagram.events.lanes import log_tiles
-from raftviz.ui.stage.diagram.events.model import LaneNote, LaneSign
-from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_items
-from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
+from raftviz.ui.stage.diagram.events.marks import meanings_of
+from raftviz.ui.stage.diagram.events.model import TILE_FORMS, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.layout.growth import lanes_at, shown_items, shown_starts
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark, Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.logs import pieces
 from raftviz.ui.stage.logs.glyphs import draw_look
@@ -109,7 +110,7 @@ class _StageSearch:
         self._typeface = QtTypeface(stage.logs.font().family())
 
     def in_diagram(self, sheet: DiagramSheet) -> Iterator[Box]:
-        """Yield the name of a server's lane, the entries at its end, or its marks and tokens."""
+        """Yield the name of a server's lane, its entries, or its marks and tokens."""
         panel, font, kind = sheet.panels[0], sheet.sizes.font, self._pointer.kind
         if kind in ("card", "server") and self._server in panel.places.ys:
             yield Box(
@@ -119,17 +120,41 @@ class _StageSearch:
                 2 * font,
             )
         if kind == "entry" and not self._moment.secrecy.hides_cards:
-            yield from self._at_lane_ends(sheet)
+            yield from [*self._at_lane_ends(sheet)] or self._on_lanes(panel.places)
         for item in shown_items(panel.places, self._moment):
             if isinstance(item, PlacedArrow):
                 if kind == "message" and self._is_named_flight(item.arrow.flight):
                     yield item.box if item.notes else Box.around(*item.path[0], font / 2, font / 2)
             elif kind in ("ticket", "text") and self._server in (0, item.mark.lane):
-                parts: list[tuple[LaneSign | LaneNote, Box]] = [*item.signs, *item.notes]
-                for part, box in parts:
-                    is_wanted = (kind == "ticket") == (part.form == "ticket")
-                    if is_wanted and part.text and _contains(part.text, self._pointer.words):
-                        yield box
+                yield from self._in_mark(item)
+
+    def _in_mark(self, placed: PlacedMark) -> list[Box]:
+        """Return the parts of a mark that have the quoted words, or else its signs if they mean these words."""
+        words, wants_ticket = self._pointer.words, self._pointer.kind == "ticket"
+        parts: list[tuple[LaneSign | LaneNote, Box]] = [*placed.signs, *placed.notes]
+        found = [
+            box
+            for part, box in parts
+            if wants_ticket == (part.form == "ticket") and part.text and _contains(part.text, words)
+        ]
+        if found or wants_ticket:
+            return found
+        meanings = meanings_of(placed.mark, self._moment)
+        return [placed.box] if any(_contains(text, words) for text in meanings) else []
+
+    def _on_lanes(self, places: Placement) -> Iterator[Box]:
+        """Yield the latest tiles of the entries on each lane that has them all."""
+        wanted, now = self._pointer.indexes, self._moment
+        lanes: dict[int, dict[int, Box]] = {}
+        for item in (*shown_starts(places, now), *shown_items(places, now)):
+            if isinstance(item, PlacedMark) and self._server in (0, item.mark.lane):
+                tiles = ((sign, box) for sign, box in item.signs if sign.form in TILE_FORMS)
+                lanes.setdefault(item.mark.lane, {}).update(
+                    (index, box) for sign, box in tiles for index in wanted if index in sign.indexes
+                )
+        for boxes in lanes.values():
+            if len(boxes) == len(wanted):
+                yield from dict.fromkeys(boxes.values())
 
     def _at_lane_ends(self, sheet: DiagramSheet) -> Iterator[Box]:
         wanted = self._pointer.indexes
