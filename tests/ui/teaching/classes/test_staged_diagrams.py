@@ -166,8 +166,8 @@ def test_a_diagram_in_an_existing_watch_keeps_the_edition():
 def test_a_slide_grows_on_one_sheet(tmp_path, item):
     (sheet, first), *later = sheets_of(prepared(item, tmp_path))
     assert all(other is sheet for other, _ in later)
-    assert len(shown_items(sheet.panels[0], first)) < len(
-        shown_items(sheet.panels[0], later[-1][1])
+    assert len(shown_items(sheet.panels[0].places, first)) < len(
+        shown_items(sheet.panels[0].places, later[-1][1])
     )
 
 
@@ -181,7 +181,7 @@ def test_a_vote_hides_the_commit_until_the_answer(tmp_path):
     shows_commit = [
         any(
             isinstance(item, PlacedMark) and item.mark.kind is ChangeKind.COMMIT
-            for item in shown_items(sheet.panels[0], now)
+            for item in shown_items(sheet.panels[0].places, now)
         )
         for sheet, now in sheets_of(prepared(LINK, tmp_path))
     ]
@@ -199,13 +199,54 @@ def followed_diagram(blocks: str = ""):
 
 
 def test_a_followed_entry_has_arrows_only_for_votes_and_copies():
-    assert [arrow.lanes for arrow in followed_diagram().arrows] == [(2, 1), (1, 2)]
+    requests = [arrow for arrow in followed_diagram().arrows if not arrow.is_response]
+    assert [arrow.label for arrow in requests] == ["vote? t2", "copy x=1"]
 
 
 @pytest.mark.parametrize("is_asked", [False, True])
-def test_a_vote_and_a_followed_copy_name_their_term_except_during_a_question(is_asked):
+def test_a_followed_copy_names_its_term_except_during_a_question(is_asked):
     marks = followed_diagram(QUESTION if is_asked else "").marks
-    assert ["2" in mark.words for mark in marks if mark.lane == 2] == [not is_asked] * 2
+    assert ("stores in term 2" in notes_on(2, marks)) is not is_asked
+
+
+def notes_on(lane: int, marks) -> list[str]:
+    return [note.text for mark in marks if mark.lane == lane for note in mark.notes]
+
+
+def marks_after(moves: str, settings: str = ""):
+    blocks = f"\n```{{do}}\n{moves}\n```\n" + WATCH.replace("before", f"elected\n{settings}")
+    session = LessonRun(lesson_of(HEAD + blocks)).session
+    growing = GrowingDiagram(3000, 500, QFont().family(), 13)
+    return growing.sheet_at(session.moment, session.violations).panels[0].places.diagram.marks
+
+
+WRITE = "request x=1 to S1 from C1\n"
+REPEATED = WRITE + "copy S1 -> S2 but lose result\nwake C1 to S1\ncopy S1 -> S2"
+OLD_ENTRY = WRITE + "crash S1\nrestart S1\nelect S1 with S2\ncopy S1 -> S2\n"
+
+
+@pytest.mark.parametrize(
+    ("moves", "lane", "note"),
+    [
+        (REPEATED, 1, "result lost"),
+        (WRITE + "elect S2 with S3\nwake C1 to S2", 2, "asks again"),
+        ("variant-on no_sessions\n" + REPEATED, 1, "executed again"),
+        (OLD_ENTRY + "request x=2 to S1", 1, "2 copies, but old term"),
+        (WRITE + "elect S2 with S1", 1, "my log is newer"),
+    ],
+    ids=["lost result", "other leader", "second execution", "old entry", "refusing leader"],
+)
+def test_what_decides_has_one_note_of_its_own(moves, lane, note):
+    assert notes_on(lane, marks_after(moves)).count(note) == 1
+
+
+def test_a_copy_names_a_sender_without_a_lane():
+    assert notes_on(2, marks_after(WRITE + "copy S1 -> S2", "lanes: S2, S3")) == ["from S1"]
+
+
+def test_a_commit_names_its_entry_unless_the_diagram_follows_it():
+    marks = marks_after(OLD_ENTRY + "request x=2 to S1\ncopy S1 -> S2", "follow: S1 1")
+    assert "commits x=2: 2 copies" in notes_on(1, marks)
 
 
 @pytest.mark.parametrize("detail", ["disks", "memory"])

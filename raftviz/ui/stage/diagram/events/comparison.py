@@ -15,6 +15,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.messages import RequestVoteResponse
 from raftviz.ui.stage.diagram.events.contrast import is_refused_action, outgoing
+from raftviz.ui.stage.diagram.events.counts import missing_copies
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
@@ -36,6 +37,8 @@ def compared(
     own, correct = (scope.end.branch[focus] for scope in (yours, rafts))
     shows_disks = _state(own) == _state(correct) and _saving(own) != _saving(correct)
     past, values = broadcast_of(rafts.end, focus), _values(yours.end, rafts.end, focus, rules)
+    if not values and Kind.COMMIT in kinds_of(own) - kinds_of(correct):
+        values = missing_copies(rafts, focus)
 
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
         record, other = scope.end.branch[focus], other_end.branch[focus]

@@ -60,7 +60,21 @@ def shortfall(scope: DiagramScope, number: int, request: Flight) -> tuple[str, i
         return None
     if count.what is Counted.COPIES and _has_unknown_copies(after, host, count):
         words = f"knows of {words}"
-    return f"{words}, needs {' + '.join(str(group.needed) for group in count.groups)}", count.number
+    return f"{words}, {_needs(count)}", count.number
+
+
+def missing_copies(scope: DiagramScope, number: int) -> str:
+    """Say how many copies a leader has counted after an event, and how many it needs, if they are too few."""
+    after, host = moment_after(scope.end, number + 1), scope.end.branch[number].after
+    count = counts_at(after, host).get(Counted.COPIES) if isinstance(host, Host) else None
+    if count is None or count.is_reached or not count.is_plain:
+        return ""
+    words = count_words(count, scope)
+    return words and f"{words}, {_needs(count)}"
+
+
+def _needs(count: QuorumCount) -> str:
+    return f"needs {' + '.join(str(group.needed) for group in count.groups)}"
 
 
 def _has_unknown_copies(moment: Moment, leader: Host, count: QuorumCount) -> bool:

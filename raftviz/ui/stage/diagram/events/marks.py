@@ -194,11 +194,13 @@ class MarkMaker:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
             return responds or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
-        if kind is Kind.REJECTION and scope.excludes(change.source):
+        if kind is Kind.REJECTION:
             request = ended_flight(change.record)
-            return request is not None and carries_data(request.message)
-        if kind is Kind.REJECTION and scope.entry:
-            return not change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
+            is_repair = change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
+            has_data = request is not None and carries_data(request.message)
+            return (has_data or not scope.excludes(change.source)) and not (
+                scope.entry and is_repair
+            )
         return not change.entries or any(map(scope.follows, change.entries))
 
     def _signs(self, changes: Sequence[Change], tiles: list[LaneSign], term: int) -> list[LaneSign]:
@@ -304,6 +306,9 @@ def _counts_new_copy(held: Change) -> bool:
 def _in_order(record: Record, number: int) -> list[Change]:
     """Return the changes of an event. A removed leader steps down after its commit, and each timeout counts."""
     changes = changes_of(record, number)
+    commit = next((change for change in changes if change.kind is Kind.COMMIT), None)
+    if commit:  # A commit can let a leader append the next change of members.
+        changes.sort(key=lambda it: it.kind is Kind.APPEND and it.entries[0].index > commit.value)
     if record.has(extensions.LEAVE_CLUSTER):
         changes.sort(key=lambda change: change.kind is Kind.STEP_DOWN)
     return [

@@ -1,0 +1,42 @@
+"""The diagrams after a wrong answer show what has decided, and who has suffered the harm."""
+
+import pytest
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import NEVER
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from tests.course import shipped_lessons
+from tests.ui.stories.shipped_endings import stories_of_lessons
+
+pytestmark = pytest.mark.usefixtures("shipped")
+
+
+def last_wrong_scope(lesson: str) -> DiagramScope:
+    *_, (_, story) = stories_of_lessons(it for it in shipped_lessons() if it.name == lesson)
+    return story.endings[0].scope
+
+
+def test_a_request_to_a_server_that_has_not_won_is_refused():
+    text = "raft 1\ncluster 4\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
+    session = Session.of_scenario(parse_scenario(text))
+    session.go_to_end()
+    mark = DiagramDraft(DiagramScope(session.moment)).marks[-1]
+    assert [note.text for note in mark.notes] == ["x=1", "not the leader"]
+
+
+@pytest.mark.long
+def test_only_the_servers_that_have_executed_rival_entries_have_red_tiles():
+    scope = last_wrong_scope("replicating-a-command")
+    marks = DiagramDraft(scope).marks
+    red = {mark.lane for mark in marks for sign in mark.signs if sign.harmed_at < NEVER}
+    assert red | {server for server, _ in scope.harm.tiles} == {2, 3}
+
+
+@pytest.mark.long
+def test_an_early_joint_commit_tells_both_counts_before_the_entry_that_it_causes():
+    scope = last_wrong_scope("changing-members")
+    mark = next(mark for mark in DiagramDraft(scope).marks if mark.number == scope.focus)
+    assert mark.notes[-1].text == "1 old + 3 new copies, needs 2 + 3"
+    assert [sign.form for sign in mark.signs] == ["symbol", "tile"]
