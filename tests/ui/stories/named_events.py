@@ -10,7 +10,7 @@ _SERVERS = r"S\d+(?:(?:, | and )S\d+)*"
 _SYMBOLS = {
     r"wins?|becomes? the leader": {Kind.WIN},
     r"steps? down": {Kind.STEP_DOWN},
-    r"commits?": {Kind.COMMIT},
+    r"commits?(?! up to)": {Kind.COMMIT},
     r"crash(es)?|stops with an error": {Kind.CRASH, Kind.SHUTDOWN},
     r"restarts?": {Kind.RESTART},
     r"times? out(?!, and starts no)": {Kind.ELECTION, Kind.PRE_ELECTION},
@@ -30,7 +30,7 @@ _WORDS = {
     r"stays? the leader": "stays leader",
     r"gets a damaged disk": "disk",
     r"starts no election": "no election",
-    r"(marks?|learns? that) .* committed": "commit",
+    r"(marks?|learns? that) .* committed|commit up to": "commit",
 }
 
 
@@ -111,7 +111,10 @@ class SentenceColumn:
     def _happenings(self, sentence):
         if re.search(r"books (at|with) S|^A client (asks|sends)", sentence):
             # On the clock, a request arrives only while the next sentence lets time pass.
-            column = self if self._marks else SentenceColumn(self._sheet, self._section + 1)
+            is_last = self._section + 1 == len(self._sheet.borders)
+            column = (
+                self if self._marks or is_last else SentenceColumn(self._sheet, self._section + 1)
+            )
             yield column._has(_lanes(sentence)[0], {"tile", "unsaved", "request"})
         elif re.search(r"reaches S\d", sentence):
             arrived = [

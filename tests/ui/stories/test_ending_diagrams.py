@@ -10,11 +10,9 @@ from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.panels.rules.story import StoryView
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
-from raftviz.ui.stories.ending_diagrams import change_compares_contents, decision_compares_contents
 from raftviz.ui.stories.story import StoryStops
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule, of_decision
 from raftviz.ui.teaching.decisions.played_idea import refutation
-from tests.core.sim.whiteboards import board
 from tests.teaching.lessons.sample_ideas import CURE, IDEA, WINNERS
 from tests.teaching.lessons.sample_lessons import start_lesson
 from tests.tools.consequences.campaign import session_after
@@ -38,25 +36,6 @@ check: waiting == 1
 
 def last_decision(session, name):
     return [(start, it) for start, it in decisions_in(session) if it.name == name][-1]
-
-
-@pytest.mark.parametrize(
-    ("change", "expected"),
-    [
-        ("many_votes", False),
-        ("matches: true", True),
-        ("snapshot_clears_log", True),
-        ("direct_switch", True),
-    ],
-)
-def test_cards_come_first_if_the_changed_rule_compares_contents(change, expected):
-    assert change_compares_contents([change]) is expected
-
-
-@pytest.mark.parametrize(("voter", "expected"), [("S1", False), ("S3", True)])
-def test_a_granted_vote_prefers_the_cards_only_if_the_logs_differ(voter, expected):
-    session = board(f"elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2; elect S2 with {voter}")
-    assert decision_compares_contents(last_decision(session, "vote")[1]) is expected
 
 
 def test_the_brackets_of_a_delay_end_at_the_wins_and_agree_with_the_sentences():
@@ -117,7 +96,7 @@ class TestSwitch:
     def view(self, qtbot):
         qtbot.addWidget(view := DiagramSwitch(QWidget()))
         endings = of_changed_rule("many_votes", Secrecy()).endings
-        view.show_scopes([ending.titled_scope for ending in endings], prefers_cards=False)
+        view.show_scopes([ending.titled_scope for ending in endings])
         view.resize(1400, 900)
         view.show()
         return view

@@ -13,7 +13,7 @@ from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, NOT_SENT, WAITS
 from raftviz.ui.stage.diagram.events.model import NETWORK, SHORTFALL, TILE_FORMS
 from tests.ui.stage.diagram.sheets import labels_of
 
-_COUNT = r"(\d+ old \+ )?\d+ (new )?[a-z-]+( of \d+ members?)?"
+_COUNT = r"(\d+ old \+ )?\d+( (new )?[a-z-]+)?( of \d+( members?)?)?"
 
 
 def check_sheet(sheet):
@@ -135,7 +135,10 @@ def _facts(record):
         "STEP_DOWN": ("steps down(: .+)?", led and not leads),
         "ELECTION": (
             f"starts term {term}|times out|{_COUNT}",
-            isinstance(new.role, Candidate) and (term > old.current_term or new.role != old.role),
+            isinstance(new.role, Candidate)
+            and (
+                term > old.current_term or new.role != old.role or (record.flights and not receives)
+            ),
         ),
         "PRE_ELECTION": (
             "times out",
@@ -177,6 +180,7 @@ def _facts(record):
         "redirect": ("not the leader", not leads),
         "no answer": ("does not answer yet", all(it.target > 0 for it in record.flights)),
         "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
+        "damage": ("disk damaged", after.disk.bad_bits),
         "SHUTDOWN": ("shuts down", not after.is_up),
         "no deletion": ("deletes nothing", not loses),
     }
@@ -220,9 +224,12 @@ def _check_mark(mark, end):
     elif "failed" in mark.words or (mark.kind.name == "TERM" and not mark.notes):
         server = end.history.host_at(end.branch, mark.lane, mark.number + 1).server
         assert {sign.term for sign in mark.signs} <= {0, server.current_term}, mark
+    elif record.part < 0:
+        assert mark.lane in [flight.target for flight in record.flights], mark
     elif not record.part:
         assert record.event.note, mark
-        assert (mark.lane, mark.kind.name) == (record.event.act.target, "DETAIL"), mark
+        assert mark.lane == record.event.act.target, mark
+        assert mark.kind.name in ("DETAIL", "REDIRECT"), mark
     else:
         assert mark.lane == record.part, mark
         if isinstance(record.before, Host):

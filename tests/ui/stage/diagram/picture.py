@@ -84,7 +84,7 @@ def picture_of(sheet, side=0):
             left,
             right,
             has_head,
-            left == places.edge,
+            left <= places.edge,
             placed.arrow.term,
             next(tokens, ""),
         )

@@ -87,6 +87,8 @@ class DiagramReader:
                 server.term = sign.term
         if "confirmation" in mark.words and "needs" not in mark.words:
             self._confirm(mark, server)
+        if learned := re.search(r"#(\d+) committed", mark.words):
+            server.committed = int(learned[1])
         for ticket in mark.texts("ticket"):
             self._check_ticket(ticket, mark, server)
 
@@ -181,6 +183,7 @@ class DiagramReader:
         if joint := re.search(rf"(\d+) old \+ (\d+) new {noun}", mark.words):
             return seen >= max(map(int, joint.groups()))
         said = re.search(rf"(\d+) {noun}\w*(?: of (\d+))?", mark.words)
+        said = said or re.search(r"(\d+) of (\d+)", mark.words)
         return bool(said) and int(said[2] or len(self.servers)) / 2 < int(said[1]) <= seen
 
     # Roles
@@ -268,14 +271,16 @@ class DiagramReader:
             self.checked["read"] += 1
             return
         is_repeated = any("again" in text for text in mark.texts("request"))
-        require(commits or is_repeated, "a ticket lacks its commit", mark)
         if named := re.fullmatch(r"ok: (.{1,9})|(\w+): seat \d+", ticket):
-            texts = (entry.text for entry in server.log.values())
+            text = named[1] or named[2]
+            own = [at for at, entry in server.log.items() if entry.text == text]
             require(
-                any(text is None or (named[1] or named[2]) in text for text in texts),
+                own or any(entry.text is None for entry in server.log.values()),
                 "a ticket lacks its entry",
                 mark,
             )
+            commits = commits or min(own, default=inf) <= server.committed
+        require(commits or is_repeated, "a ticket lacks its commit", mark)
         self.checked["ticket"] += 1
 
     def _is_read_checked(self, mark, server):

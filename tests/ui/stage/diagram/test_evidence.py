@@ -9,6 +9,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import shown_log
+from raftviz.raft.extensions.reasons import READ_LOCALLY
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
@@ -57,7 +58,7 @@ def read_at_each_width(scope):
 @pytest.mark.parametrize(
     "seed",
     [
-        pytest.param(seed, marks=pytest.mark.slow if seed < 3 else pytest.mark.long)
+        pytest.param(seed, marks=pytest.mark.slow if seed in (1, 90, 142) else pytest.mark.long)
         for seed in range(runs(200, 2000))
     ],
 )
@@ -86,8 +87,10 @@ def moments_of_classes():
 
 def is_correct_raft(end):
     is_changed = end.history.own_rules or end.variants
-    is_decided = any(record.has(DECIDED) for record in end.branch.records(0, end.count))
-    return not (is_changed or is_decided)
+    is_unsafe = any(
+        record.has(DECIDED, READ_LOCALLY) for record in end.branch.records(0, end.count)
+    )
+    return not (is_changed or is_unsafe)
 
 
 @pytest.mark.long

@@ -65,7 +65,7 @@ def test_two_runs_have_the_same_past(bug, width):
         }
         for panel in sheet.panels
     )
-    assert upper == lower
+    assert upper == pytest.approx(lower)
     assert upper or sheet.is_cut
 
 

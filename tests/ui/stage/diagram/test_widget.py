@@ -85,7 +85,7 @@ def test_a_click_on_a_mark_shows_the_caption_of_its_event(view: DiagramView) -> 
 
 
 def test_a_click_on_a_token_or_on_words_selects_their_owner(view: DiagramView) -> None:
-    for target, box in [(target, box) for target in view.targets for _, box in target.item.notes]:
+    for target, box in [(it, place) for it in view.targets for _, place in it.item.notes]:
         click(view, box.at(0.5, 0.5))
         assert view.selected.key == target.key
 

@@ -22,6 +22,7 @@ from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
     PreVoteRequest,
+    RequestVoteResponse,
     carries_data,
 )
 from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
@@ -217,12 +218,12 @@ class DiagramDraft:
         if isinstance(record.event, Lost):
             return record.event.why == "dropped" and carries_data(message)
         if isinstance(message, AppendEntriesResponse) and isinstance(record.before, Host):
-            # A recording can lack the reasons.
             counts = record.has(COUNT_COPY) if record.because else message.success
             is_open = counts and message.match_index > record.before.server.commit_index
             is_own = record.before.server.log.term_at(message.match_index) == message.term
             return (is_open and is_own) or serves_read(message, record.before, flight.source)
-        return False
+        # A recording can lack the reasons, and the write that ties a vote to its request.
+        return isinstance(message, RequestVoteResponse) and not record.because
 
     def _exchange(self, flights: list[Flight]) -> Iterator[MessageArrow]:
         """Yield the arrows of a request and its responses. The receiver gets a sign if it has none."""
@@ -252,12 +253,7 @@ class DiagramDraft:
         agrees = getattr(message, "success", getattr(message, "vote_granted", None))
         is_known = agrees is not None and not response.unknown & DECIDING_FIELDS
         if is_known and all(sign.form in ("symbol", "term") for sign in mark.signs):
-            is_plain = isinstance(message, AppendEntriesResponse) and request.label != STILL_LEADER
-            answer = (
-                LaneSign("yes", "ok" if is_plain else "yes", request.term)
-                if agrees
-                else LaneSign("no", "no")
-            )
+            answer = _agreement(request) if agrees else LaneSign("no", "no")
             signs = sorted((*mark.signs, answer), key=lambda sign: sign.form == "term")
             mark = attrs.evolve(mark, signs=tuple(sign for sign in signs if sign != DOT))
         self._marks[spot] = mark
@@ -270,6 +266,15 @@ class DiagramDraft:
         lanes = self._events[flight.source], self._events[NETWORK]
         is_direct = all(bisect_right(own, decision) == bisect_right(own, sent) for own in lanes)
         return decision if is_direct else sent
+
+
+def _agreement(request: MessageArrow) -> LaneSign:
+    """Return the sign of a server that agrees to a request. A pre-vote begins no term, so it has no color."""
+    message = request.flight.message
+    if isinstance(message, PreVoteRequest):
+        return LaneSign("yes", "would")
+    is_plain = isinstance(message, AppendEntriesRequest) and request.label != STILL_LEADER
+    return LaneSign("yes", "ok" if is_plain else "yes", request.term)
 
 
 def _content(flight: Flight) -> object:
