@@ -89,6 +89,12 @@ def test_a_later_start_has_the_role_the_term_and_the_log_of_each_lane():
     ]
 
 
+def test_a_later_start_has_the_tiles_that_only_one_server_stores():
+    session = board(f"{WRITTEN}; request x=B to S1")
+    start = DiagramDraft(scope_of(session)).diagram(session.count).starts[1]
+    assert [sign.text for sign in start.signs if sign.indexes] == ["x=A", "x=B"]
+
+
 def test_a_later_start_says_that_a_read_waits():
     session = board(f"{COMMITTED}; request get x to S1", "5 reads=index")
     first = session.count

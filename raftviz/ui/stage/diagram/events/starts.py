@@ -36,6 +36,9 @@ def starting_marks(
     shared = min((log.last_common_index(logs[0]) for log in logs), default=0)
     if len({log.term_at(shared) for log in logs} - {None}) > 1:  # A snapshot hides a conflict.
         shared -= 1
+    # A server with an empty log can still replace the entries that are not committed.
+    if len(logs) < len(hosts):
+        shared = min(shared, max(host.server.commit_index for host in hosts))
     # If all logs are equal, their last entry keeps its tiles. The next commit can be about it.
     folded = shared - all(log.last_index == shared for log in logs) if shared > 1 else 0
     torn = [flight for flight in clients.torn.values() if flight.cause < since]
