@@ -129,5 +129,16 @@ class ClientNotes:
         cross, lane = LaneSign("symbol", kind=Kind.LOST_MESSAGE), max(flight.source, flight.target)
         return EventMark(number, lane, Kind.LOST_MESSAGE, (cross,), (LaneNote("words", words),))
 
+    def wait(self, number: int) -> EventMark | None:
+        """Return the mark of an awaited result, or of a request with which a story ends."""
+        scope, record = self._scope, self._end.branch[number]
+        if number == scope.awaited and (result := ended_flight(record)):
+            note = LaneNote("words", "answer arrives")
+            return EventMark(number, result.source, Kind.DETAIL, notes=(note,))
+        for flight in record.flights if scope.other_end and number == scope.end.count - 1 else ():
+            note = LaneNote("request", f"{scope.words_of(flight).label}, on its way")
+            return EventMark(number, flight.target, Kind.REQUEST, notes=(note,))
+        return None
+
     def _is_first_attempt(self, request: Flight) -> bool:
         return request.cause >= 0 and Kind.RETRY not in kinds_of(self._end.branch[request.cause])

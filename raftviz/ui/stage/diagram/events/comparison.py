@@ -22,6 +22,7 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 PARTING = "first difference"
 
 _LONGEST_VALUES = 44
+_COMPARED_ENTRIES = 20
 
 
 def compared(
@@ -71,7 +72,12 @@ def _state(record: Record) -> object:
     host = record.after
     if not isinstance(host, Host):
         return record.part
-    return host.id, host.status, shown_state(host.server), host.server.replica.values
+    server = host.server
+    # With a bug, logs that end alike can differ before their ends.
+    terms = [
+        server.log.term_at(index) for index in range(server.log.last_index)[-_COMPARED_ENTRIES:]
+    ]
+    return host.id, host.status, shown_state(server), server.replica.values, terms
 
 
 def _saving(record: Record) -> object:

@@ -19,6 +19,8 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 
 _LONGEST_VALUE = 22
 
+_ALWAYS_TOLD = {*INTERRUPTIONS, Kind.LOST_VOTE, Kind.WIN, Kind.COMMIT}
+
 
 def change_label(template: str, change: Change, moment: Moment) -> str:
     """Return the words beside the mark of a change."""
@@ -48,17 +50,19 @@ def decision_labels(scope: DiagramScope, usual: Mapping[Kind, str], shown: set[K
     choice = next((change for key, change in own.items() if key not in theirs), None)
     missing = {change.kind for change in scope.instead} & shown & MISSING_LABELS.keys()
     missing -= {change.kind for change in changes_of(record)}
-    faults = [label for kind, label in usual.items() if kind in INTERRUPTIONS]
+    if Kind.ELECTION in usual:  # With a bug, an election can begin without a new term.
+        missing.discard(Kind.ELECTION)
+    kept = [label for kind, label in usual.items() if kind in _ALWAYS_TOLD]
     if Kind.DELETION in missing and (choice is None or choice.kind is Kind.COPY):
         index = _replaced_index(record)
-        return [f"replaces #{index}" if index else MISSING_LABELS[Kind.DELETION]]
+        return [*kept, f"replaces #{index}" if index else MISSING_LABELS[Kind.DELETION]]
     if choice is not None:
         plain, said = change_label(LABELS[choice.kind], choice, end), usual.get(choice.kind)
         if choice.kind in (Kind.REFUSAL, Kind.PRE_REFUSAL, Kind.REJECTION):
             return [f"{plain}: {said}" if said and not scope.values else plain]
-        return [*faults, said or plain]
+        return [*kept, said or plain]
     if missing:
-        return [*faults, usual.get(Kind.DECISION) or MISSING_LABELS[min(missing)]]
+        return [*kept, usual.get(Kind.DECISION) or MISSING_LABELS[min(missing)]]
     withholds = any(flight.target < 0 for flight in scope.unsent)
     return [
         *usual.values(),

@@ -23,7 +23,7 @@ from raftviz.core.explain.wordings.change_words import (
 from raftviz.core.explain.wordings.count_text import saving_words
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Delivered
-from raftviz.core.sim.fault_reasons import APPOINTED
+from raftviz.core.sim.fault_reasons import APPOINTED, DAMAGE
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
@@ -78,6 +78,8 @@ class MarkMaker:
 
     def __init__(self, scope: DiagramScope) -> None:
         self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
+        if scope.other_end and not scope.end.secrecy.hides_conclusions:
+            self._shown.add(Kind.COMMIT)  # The sentences of a story name each commit of a leader.
         self.clients = ClientNotes(scope)
 
     def mark(self, number: int, response: Flight | None = None) -> EventMark | None:
@@ -115,8 +117,11 @@ class MarkMaker:
         answers = dict(self._answers(changes, response))
         if Kind.DECISION in self._shown and _is_too_old_for_reads(record):
             labels[Kind.DECISION] = IGNORED_LABEL
+        if record.has(DAMAGE):
+            labels[Kind.DISK_REPLACED] = "disk damaged"
         if number == scope.focus:
-            texts = [(_joined(decision_labels(scope, labels | answers, self._shown)), "")]
+            choice = decision_labels(scope, labels | answers, self._shown)
+            texts = [(_joined([*choice, labels.get(Kind.KNOWN_COMMIT, "")]), "")]
         else:
             short = labels | {
                 it.kind: self._label(it, counts, is_short=True)
@@ -171,7 +176,8 @@ class MarkMaker:
             return self.clients.refusal(number) if Kind.REDIRECT in self._shown else None
         if isinstance(before, Network) and isinstance(after, Network) and not ended_flight(record):
             return network_mark(number, before, after, self._end.naming)
-        return self.clients.loss(number) if Kind.RESPONSE in self._shown else None
+        mark = self.clients.loss(number) or self.clients.wait(number)
+        return mark if Kind.RESPONSE in self._shown else None
 
     def _term(self, host: Host) -> int:
         return shown_term(host) * self._end.secrecy.shows_terms
@@ -193,7 +199,8 @@ class MarkMaker:
         if kind is Kind.KNOWN_COMMIT:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
-            return responds or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
+            is_told = scope.section_of(change.number) in scope.told_commits
+            return responds or is_told or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
         if kind is Kind.REJECTION:
             request = ended_flight(change.record)
             is_repair = change.record.has(why.REJECT_MISSING, why.REJECT_MISMATCH)
@@ -311,9 +318,13 @@ def _in_order(record: Record, number: int) -> list[Change]:
         changes.sort(key=lambda it: it.kind is Kind.APPEND and it.entries[0].index > commit.value)
     if record.has(extensions.LEAVE_CLUSTER):
         changes.sort(key=lambda change: change.kind is Kind.STEP_DOWN)
+    timeouts = {
+        extensions.ASK_PRE_VOTES.id: Kind.PRE_ELECTION,
+        why.START_ELECTION.id: Kind.ELECTION,
+    }
     return [
-        replace(change, kind=Kind.PRE_ELECTION)
-        if change.because and change.because.reason is extensions.ASK_PRE_VOTES
+        replace(change, kind=timeouts.get(change.because.reason.id, change.kind))
+        if change.because and change.kind in (Kind.DECISION, Kind.DETAIL)
         else change
         for change in changes
     ]

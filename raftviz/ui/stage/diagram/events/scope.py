@@ -33,6 +33,8 @@ class DiagramScope:
     """In a story, the number of events before its first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
     """The numbers of these sentences, unless they are simply counted."""
+    told_commits: frozenset[int] = frozenset()
+    """The sentences that say what followers mark as committed."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""

@@ -147,8 +147,11 @@ def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None
     assert station is not None
 
     def is_usual(other: MessageArrow) -> bool:
-        return other.start == station.spot and not (
-            other.note or other.is_response or other.end is None
+        is_alike = type(other.flight.message) is type(arrow.flight.message)
+        return (
+            is_alike
+            and other.start == station.spot
+            and not (other.note or other.is_response or other.end is None)
         )
 
     for other in [*filter(is_usual, station.tokens)] if is_usual(arrow) else ():

@@ -12,6 +12,7 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import EventMark, LaneNote, LaneSign, MessageArrow
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stage.diagram.layout.track import (
+    CROSS_WIDTH,
     STUB_WIDTH,
     PlacedStation,
     Track,
@@ -147,7 +148,8 @@ class Placement:
         goal = self._stations[arrow.goal]
         first = goal.signs[0]
         if arrow.fate == "lost":
-            tip = first.x + first.w / 2, goal_y - _CROSS_DISTANCE * toward
+            shift = -CROSS_WIDTH * font if goal.station.mark else first.w
+            tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
         else:

@@ -26,7 +26,7 @@ _GAP, _STAGGER, _BRANCH = 0.3, 0.15, 0.9
 _SLANT = 0.17
 """An arrow goes at least this far to the right for each pixel of its height."""
 
-STUB_WIDTH = 1.6
+STUB_WIDTH, CROSS_WIDTH = 1.6, 0.7
 
 
 @attrs.define(eq=False)
@@ -184,6 +184,8 @@ class Track:
     def _with_signs(self, station: Station, x: float) -> PlacedStation:
         signs = station.mark.signs if station.mark else ()
         y = self._ys.get(station.spot[1], min(self._ys.values()))
+        if signs and station.incoming and station.incoming.fate == "lost":
+            x += CROSS_WIDTH * self._font
         return PlacedStation(station, self._sizes.row(signs or (DOT,), x, y))
 
     def _lines(self, column: list[PlacedStation]) -> list[Box]:

@@ -183,7 +183,7 @@ class DiagramView(QWidget):
         if sheet and not sheet.panels:
             return TOO_NARROW
         if not sheet or not any(panel.places.xs for panel in sheet.panels):
-            return self.empty_text
+            return TOO_NARROW if sheet and sheet.is_cut else self.empty_text
         if self.underMouse():
             return CLICK_HINT
         return KEY_HINT if self.hasFocus() else ""
