@@ -217,7 +217,7 @@ def marks_after(moves: str, settings: str = ""):
     blocks = f"\n```{{do}}\n{moves}\n```\n" + WATCH.replace("before", f"elected\n{settings}")
     session = LessonRun(lesson_of(HEAD + blocks)).session
     growing = GrowingDiagram(3000, 500, QFont().family(), 13)
-    return growing.sheet_at(session.moment, session.violations).panels[0].places.diagram.marks
+    return growing.sheet_at(session.moment).panels[0].places.diagram.marks
 
 
 WRITE = "request x=1 to S1 from C1\n"
@@ -230,11 +230,10 @@ OLD_ENTRY = WRITE + "crash S1\nrestart S1\nelect S1 with S2\ncopy S1 -> S2\n"
     [
         (REPEATED, 1, "result lost"),
         (WRITE + "elect S2 with S3\nwake C1 to S2", 2, "asks again"),
-        ("variant-on no_sessions\n" + REPEATED, 1, "executed again"),
         (OLD_ENTRY + "request x=2 to S1", 1, "2 copies, but old term"),
         (WRITE + "elect S2 with S1", 1, "my log is newer"),
     ],
-    ids=["lost result", "other leader", "second execution", "old entry", "refusing leader"],
+    ids=["lost result", "other leader", "old entry", "refusing leader"],
 )
 def test_what_decides_has_one_note_of_its_own(moves, lane, note):
     assert notes_on(lane, marks_after(moves)).count(note) == 1

@@ -18,11 +18,23 @@ def last_wrong_scope(lesson: str) -> DiagramScope:
     return story.endings[0].scope
 
 
-def test_a_request_to_a_server_that_has_not_won_is_refused():
-    text = "raft 1\ncluster 4\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
-    session = Session.of_scenario(parse_scenario(text))
+def marks_of(statements: str):
+    session = Session.of_scenario(parse_scenario(f"raft 1\n{statements}\n"))
     session.go_to_end()
-    mark = DiagramDraft(DiagramScope(session.moment)).marks[-1]
+    return DiagramDraft(DiagramScope(session.moment, 0, tuple(session.violations))).marks
+
+
+def test_the_red_note_names_a_second_execution():
+    marks = marks_of(
+        "cluster 3 machine=counter\nvariant no_sessions\nwhiteboard on\nelect S1 with S2\n"
+        "request +5 to S1 from C1\ncopy S1 -> S2 but lose result\nwake C1 to S1\ncopy S1 -> S2"
+    )
+    red = [note.text for mark in marks for note in mark.notes if note.form == "harm"]
+    assert red == ["executed again"]
+
+
+def test_a_request_to_a_server_that_has_not_won_is_refused():
+    *_, mark = marks_of("cluster 4\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1")
     assert [note.text for note in mark.notes] == ["x=1", "not the leader"]
 
 
