@@ -85,22 +85,21 @@ class DiagramSwitch(QWidget):
         self._place(self.diagram)
         self.diagram.show_only(None)
         self.diagram.show_scopes(self._scopes)
-        if self._is_whole:
+        if self._is_whole():
             return True
         # To gain height, the button shares the row in which the diagram explains a selection.
         self.diagram.resize(self.size())
         self.diagram.row_margin = self._buttons.width()
-        if self._is_whole or len(self._scopes) == 1:
-            return self._is_whole
+        if self._is_whole() or len(self._scopes) == 1:
+            return self._is_whole()
         can_take_turns = not self._shows_both and self._show_alone(1 - self._side)
         return self._show_alone(self._side) and can_take_turns
 
     def _show_alone(self, side: int) -> bool:
         self._place(self.diagram, self._scopes[1 - side])
         self.diagram.show_only(side)
-        return self._is_whole
+        return self._is_whole()
 
-    @property
     def _is_whole(self) -> bool:
         sheet = self.diagram.sheet
         return bool(sheet and sheet.is_whole and not self.diagram.scrolls)
