@@ -41,7 +41,6 @@ def scope_of(run: ContinuationSession, first_number: int = 1) -> DiagramScope:
         tuple(run.violations),
         stops=tuple(stop.count for stop in run.stops),
         numbers=tuple(str(next(numbers)) if text else "" for text in run.texts),
-        told_commits=frozenset(at for at, text in enumerate(run.texts, 1) if "committed" in text),
         you=run.staging.own_server,
     )
 

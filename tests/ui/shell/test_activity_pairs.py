@@ -47,6 +47,14 @@ def fresh():
     return {}
 
 
+def check(person, expected, suspended):
+    """Compare the window with its expected appearance. Only an unfinished test has an effect on pages."""
+    if (suspended, person.window.activities.current) == (Activity.TEST, Activity.PAGE):
+        assert ("secrets", False, "") not in appearance(person)
+    else:
+        assert appearance(person) == expected
+
+
 def test_each_activity_is_used():
     assert {use.activity for use in USES.values()} == {*Activity}
 
@@ -72,11 +80,8 @@ def test_two_activities_do_not_change_each_other(new_window, fresh, first, secon
             person.press("Esc")
         halfway = appearance(person)
         (following.from_home if way == "home" else following.directly)(person)
-        if (left.activity, following.activity) == (Activity.TEST, Activity.PAGE):
-            assert ("secrets", False, "") not in appearance(person)
-        else:
-            assert appearance(person) == fresh[second]
+        check(person, fresh[second], left.activity)
         if (left.activity, way) != (Activity.PAGE, "esc"):  # Esc has closed the page.
             person.home()
             person.window.home.page.sheet.findChild(QAbstractButton, "suspended").click()
-            assert appearance(person) == halfway
+            check(person, halfway, following.activity)

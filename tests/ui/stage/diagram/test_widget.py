@@ -27,12 +27,14 @@ from raftviz.ui.stage.diagram.drawing.words import (
     item_reason,
     sheet_description,
 )
+from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT, MessageIndex
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedMark
 from raftviz.ui.stage.diagram.widgets import view as widget
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
+from tests.ui.stage.diagram.sheets import story_scopes
 from tests.ui.worlds import now, world
 
 Key, PLAIN, NO_BUTTON = Qt.Key, Qt.KeyboardModifier.NoModifier, Qt.MouseButton.NoButton
@@ -219,3 +221,12 @@ def test_a_copy_without_a_commit_says_what_is_missing(view: DiagramView) -> None
     missing = str(why_uncommitted(end, 1, end.last.after.server.current_term))
     assert missing
     assert missing in reasons(view)
+
+
+@pytest.mark.slow
+def test_endings_that_are_too_wide_scroll_and_keep_their_decision(qtbot):
+    qtbot.addWidget(view := DiagramView(LIGHT))
+    view.resize(500, 2000)
+    view.show_scopes(compared(*story_scopes("commit_any_term")))
+    assert view.sheet.is_whole
+    assert view.sheet.width > view.width()

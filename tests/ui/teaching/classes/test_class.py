@@ -177,7 +177,7 @@ class TestShowing:
         show = begin(person)
         show.open(1)
         person.window.controller.open(Session.of_settings(Settings(seed=4)))
-        add_crash(person)
+        show = add_crash(person)
         show.open(0)
         places = []
         while "last slide" not in person.status:

@@ -99,7 +99,7 @@ def sign_drawing(
     if sign.form == "symbol":
         yield from _symbol(sign, box, theme, sizes)
     elif sign.form == "yes":
-        yield from pill(box, sign.text, theme.surface, theme.text, sizes, color)
+        yield from pill(box, sign.shown_text, theme.surface, theme.text, sizes, color)
     elif sign.form == "no":
         yield from pill(box, sign.text, theme.text, theme.surface, sizes)
     elif sign.form == "snapshot":
@@ -118,7 +118,7 @@ def sign_drawing(
             sign.text,
             (font, font),
             has_term=False,
-            commit="open",
+            commit="known" if sign.is_committed else "open",
             is_in_memory=is_unsaved,
         )
         yield from tile(box, look, theme, sizes.typeface)

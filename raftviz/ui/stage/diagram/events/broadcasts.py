@@ -80,6 +80,24 @@ def shortfall_marks(scope: DiagramScope, arrows: Sequence[MessageArrow]) -> Iter
                 yield EventMark(last, sender, SHORTFALL, (sign,), (note,), is_result=True)
 
 
+def votes_among_rivals(
+    scope: DiagramScope, marks: Mapping[Spot, EventMark], arrows: Sequence[MessageArrow]
+) -> Iterator[EventMark]:
+    """Yield each vote with the name of its candidate, if the requests of another one are on their way."""
+    requests = [arrow for arrow in arrows if isinstance(arrow.flight.message, RequestVoteRequest)]
+    for request in requests:
+        mark, candidate = marks.get(request.goal) if request.goal else None, request.flight.source
+        rivals = (other for other in requests if other.flight.source != candidate)
+        if mark and any(
+            it.origin < mark.number and request.origin < (it.end or NEVER) for it in rivals
+        ):
+            name = scope.end.naming.name(candidate)
+            signs = (
+                sign._replace(candidate=name) if sign.form == "yes" else sign for sign in mark.signs
+            )
+            yield attrs.evolve(mark, signs=tuple(signs))
+
+
 def without_implied_terms(
     marks: Mapping[Spot, EventMark], arrows: Sequence[MessageArrow]
 ) -> Iterator[EventMark]:

@@ -14,6 +14,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.messages import RequestVoteResponse
+from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.diagram.events.contrast import is_refused_action, outgoing
 from raftviz.ui.stage.diagram.events.counts import missing_copies
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
@@ -40,6 +41,7 @@ def compared(
     past, values = broadcast_of(rafts.end, focus), _values(yours.end, rafts.end, focus, rules)
     if not values and Kind.COMMIT in kinds_of(own) - kinds_of(correct):
         values = missing_copies(rafts, focus)
+    tickets = tuple(flight for flight in ClientNotes(yours).torn.values() if flight.cause < focus)
 
     def prepared(scope: DiagramScope, other_end: Moment) -> DiagramScope:
         record, other = scope.end.branch[focus], other_end.branch[focus]
@@ -49,6 +51,7 @@ def compared(
             focus=focus,
             focus_words=scope.focus_words or PARTING,
             past=past,
+            tickets=tickets,
             values=values,
             shows_disks=scope.shows_disks or shows_disks,
             instead=tuple(changes_of(other)) if is_same_event else None,

@@ -29,6 +29,7 @@ from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.broadcasts import (
     shortfall_marks,
+    votes_among_rivals,
     with_joined_follow_ups,
     without_implied_terms,
 )
@@ -83,6 +84,7 @@ class DiagramDraft:
         for number, lane in self._marks:
             self._events[lane].append(number)
         self.arrows = with_joined_follow_ups(scope, self._marks, [*self._read_arrows()])
+        self._marks |= {it.spot: it for it in votes_among_rivals(scope, self._marks, self.arrows)}
         shortfalls = {mark.spot: mark for mark in shortfall_marks(scope, self.arrows)}
         self.marks = [*without_implied_terms(shortfalls | self._marks, self.arrows)]
         self.seen_with = cache(self._with_secrecy)

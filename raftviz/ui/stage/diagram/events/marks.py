@@ -199,7 +199,7 @@ class MarkMaker:
         if kind is Kind.KNOWN_COMMIT:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
-            is_told = scope.section_of(change.number) in scope.told_commits
+            is_told = scope.is_in_decisive_move(change.number)
             return responds or is_told or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
         if kind is Kind.REJECTION:
             request = ended_flight(change.record)

@@ -36,6 +36,15 @@ class LaneSign(NamedTuple):
     indexes: range = range(0)
     """The entries for which a tile, a snapshot or a gap stands."""
     harmed_at: int = NEVER
+    is_committed: bool = False
+    """Whether a server knows at the start of its lane that the entries of a tile are committed."""
+    candidate: str = ""
+    """The name that follows a yes, if its term has rivals."""
+
+    @property
+    def shown_text(self) -> str:
+        """What stands on the sign."""
+        return f"{self.text} {self.candidate}".rstrip()
 
 
 DOT = LaneSign("symbol")

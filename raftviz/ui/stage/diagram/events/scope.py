@@ -33,8 +33,6 @@ class DiagramScope:
     """In a story, the number of events before its first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
     """The numbers of these sentences, unless they are simply counted."""
-    told_commits: frozenset[int] = frozenset()
-    """The sentences that say what followers mark as committed."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""
@@ -50,6 +48,8 @@ class DiagramScope:
     """The responses that only the compared run has sent at the ``focus``."""
     instead: tuple[Change, ...] | None = None
     """What the compared run has changed at the ``focus``."""
+    tickets: tuple[Flight, ...] = ()
+    """The results from the shared past that the compared run tears."""
     values: str = ""
     """The values of the step in which the two runs decide differently at the ``focus``."""
     title: str = ""
@@ -86,6 +86,13 @@ class DiagramScope:
     def excludes(self, server: int) -> bool:
         """Return whether an author has left out the lane of a server."""
         return bool(self.servers) and server > 0 and server not in self.servers
+
+    def is_in_decisive_move(self, number: int) -> bool:
+        """Return whether an event belongs to a move in which a story parts from Raft, does its harm or ends."""
+        if not (self.other_end and self.stops):
+            return False
+        decisive = self.focus or 0, *(harm.event for harm in self.harms), self.end.count - 1
+        return self.section_of(number) in map(self.section_of, decisive)
 
     def follows(self, entry: Entry) -> bool:
         """Return whether an entry gets tiles."""

@@ -91,4 +91,6 @@ def starting_tiles(scope: DiagramScope, host: Host, shared: int) -> Iterator[Lan
         log.snapshot_index + 1, tiles[0].indexes[0] if tiles else log.last_index + 1
     ):
         yield LaneSign("gap", "…", indexes=folded)
-    yield from tiles
+    is_known = end.secrecy.shows_known_commits and "commit_index" not in host.unknown
+    committed = host.server.commit_index * is_known
+    yield from (tile._replace(is_committed=tile.indexes[-1] <= committed) for tile in tiles)

@@ -1,9 +1,9 @@
 """Find the most open form in which diagrams fit a width."""
 
 from bisect import bisect_left
-from collections.abc import Container, Sequence
+from collections.abc import Callable, Container, Sequence
 from enum import IntEnum, auto
-from functools import cache
+from functools import cache, partial
 
 import attrs
 
@@ -11,7 +11,7 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
 from raftviz.ui.stage.diagram.layout.folding import columns_of, key_broadcasts
-from raftviz.ui.stage.diagram.layout.frame import PanelFrame, frame_of
+from raftviz.ui.stage.diagram.layout.frame import PanelFrame, SheetFrame, frame_of
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sheet import DiagramPanel, DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
@@ -154,6 +154,30 @@ def _starts(drafts: Sequence[DiagramDraft]) -> list[list[int]]:
     ]
 
 
+def _tight_fit(
+    drafts: Sequence[DiagramDraft],
+    diagrams: Sequence[Diagram],
+    with_ends: Callable[..., SheetFrame],
+    sizes: DiagramSizes,
+) -> tuple[SheetFrame, _Fit | None, _Form]:
+    """Return the frame and the tight diagrams that show most, and the widest form that is worth trying there.
+
+    The lanes have all tiles, so the logs at their ends get only the room that the events leave.
+    """
+    short = with_ends(ends="short")
+    fitter = _Fitter(short.panels, sizes)
+    if fit := fitter.fit(diagrams, _Form.TIGHT):
+        full = with_ends()
+        has_room = fit.right <= _Fitter(full.panels, sizes).right
+        return (full, fit, _Form.OPEN) if has_room else (short, fit, _Form.FOLDED)
+    fit = fitter.shortened(drafts)
+    if fit is None or any(diagram.is_cut for diagram in fit.diagrams):
+        bare, whole = with_ends(ends="none"), [draft.diagram(draft.scope.first) for draft in drafts]
+        if saved := _Fitter(bare.panels, sizes).fit(whole, _Form.TIGHT):
+            return bare, saved, _Form.TIGHT
+    return short, fit, _Form.DECISIVE_OPEN
+
+
 def lay_out(
     drafts: Sequence[DiagramDraft],
     width: float,
@@ -166,15 +190,9 @@ def lay_out(
     A sheet with ``only`` one of two diagrams has the same columns as the sheet of the other one, if they fit.
     """
     diagrams = [draft.diagram() for draft in drafts]
-    frame = frame_of(diagrams, width, height, sizes, only, has_short_ends=True)
+    with_ends = partial(frame_of, diagrams, width, height, sizes, only)
+    frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes)
     fitter = _Fitter(frame.panels, sizes)
-    fit, widest = fitter.fit(diagrams, _Form.TIGHT), _Form.FOLDED
-    if fit is None:
-        fit, widest = fitter.shortened(drafts), _Form.DECISIVE_OPEN
-    else:  # The lanes have all tiles, so the logs at their ends get only the room that the events leave.
-        full = frame_of(diagrams, width, height, sizes, only)
-        if fit.right <= (narrower := _Fitter(full.panels, sizes)).right:
-            frame, fitter, widest = full, narrower, _Form.OPEN
     if only is not None and (fit is None or any(diagram.is_cut for diagram in fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes)
     if fit is None:

@@ -1,6 +1,7 @@
 """Divide a sheet into title bars, rulers, lanes and their ends. This does not depend on how the events fold."""
 
 from collections.abc import Sequence
+from typing import Literal
 
 import attrs
 
@@ -55,18 +56,19 @@ def frame_of(
     sizes: DiagramSizes,
     only: int | None,
     *,
-    has_short_ends: bool = False,
+    ends: Literal["full", "short", "none"] = "full",
 ) -> SheetFrame:
     """Return the frame for diagrams. Their lanes share the height that the fixed parts leave.
 
     If the sheet shows ``only`` one of them, each has the whole height.
     """
     font, lanes = sizes.font, lanes_in_order(diagrams)
-    most_columns = max(3, int(width / font / _WIDTH_PER_TILE)) - 2 * has_short_ends
-    logs = range(0) if width < NARROW * font else log_columns(diagrams, most_columns)
+    most_columns = max(3, int(width / font / _WIDTH_PER_TILE)) - 2 * (ends == "short")
+    has_ends = ends != "none" and width >= NARROW * font
+    logs = log_columns(diagrams, most_columns) if has_ends else range(0)
     left, right = (
         _names_width(diagrams[0].scope, lanes, width, sizes),
-        width - _ends_width(diagrams, logs, width, sizes),
+        width - (_ends_width(diagrams, logs, sizes) if has_ends else 0.3 * font),
     )
 
     def stacked(pitch: float) -> SheetFrame:
@@ -99,12 +101,10 @@ def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: Dia
     return min(max(sizes.words(text).w for text in texts), width / 5) + 0.8 * sizes.font
 
 
-def _ends_width(
-    diagrams: Sequence[Diagram], logs: range, width: float, sizes: DiagramSizes
-) -> float:
+def _ends_width(diagrams: Sequence[Diagram], logs: range, sizes: DiagramSizes) -> float:
     font = sizes.font
     if not logs:
-        return font * (0.3 if width < NARROW * font else _ROLE_WIDTH)
+        return font * _ROLE_WIDTH
     text = sizes.pill(longest_text(diagrams, logs)).w
     return (
         len(logs) * min(max(text, _NARROWEST_TILE * font), _WIDEST_TILE * font)

@@ -3,7 +3,7 @@
 import attrs
 
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, NARROW, PanelFrame
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, PanelFrame
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
@@ -31,7 +31,7 @@ class DiagramSheet:
     @property
     def is_narrow(self) -> bool:
         """Whether the lanes end without roles or logs."""
-        return self.width < NARROW * self.sizes.font
+        return all(self.width - it.frame.area.at(1, 0)[0] < self.sizes.font for it in self.panels)
 
     @property
     def is_cut(self) -> bool:

@@ -46,7 +46,7 @@ class DiagramSizes:
             return Box.around(0, 0, radius, radius)
         if sign.form in ("term", "gap", "fact"):
             return self.words(sign.text, bold=sign.form == "term").grown(1, 0)
-        return Box.around(0, 0, self.pill(sign.text).w / 2 - 1, half)
+        return Box.around(0, 0, self.pill(sign.shown_text).w / 2 - 1, half)
 
     def row(self, signs: tuple[LaneSign, ...], left: float, y: float) -> list[Box]:
         """Return the places of signs that stand side by side on a lane."""

@@ -39,6 +39,8 @@ TOO_NARROW = "Make this area wider to see the diagram."
 # These lengths are multiples of the text size.
 _LINE_HEIGHT, _LONG_REASON = 1.25, 95
 
+_WIDER = 1.5, 3
+
 _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
 _ENDS: dict[int, int] = {_Key.Key_Home: 0, _Key.Key_End: -1}
@@ -68,8 +70,10 @@ class DiagramView(QWidget):
         self._selected_key: object = None
         self._marked_section = self._pointed_section = 0
         self._bar = QScrollBar(Qt.Orientation.Vertical, self)
-        self._bar.hide()
-        self._bar.valueChanged.connect(self._scrolled)
+        self._side_bar = QScrollBar(Qt.Orientation.Horizontal, self, maximum=0)
+        for bar in (self._bar, self._side_bar):
+            bar.hide()
+            bar.valueChanged.connect(self._scrolled)
         self.setMouseTracking(True)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # A click takes the focus only if it selects.
         self.setAccessibleName("Message diagram")
@@ -113,8 +117,8 @@ class DiagramView(QWidget):
 
     @property
     def scrolls(self) -> bool:
-        """Whether the diagrams and the row for the reason are higher than the widget."""
-        return self.sheet is not None and self._bar.maximum() > 0
+        """Whether the diagrams and the row for the reason are larger than the widget."""
+        return self.sheet is not None and self._bar.maximum() + self._side_bar.maximum() > 0
 
     @property
     def _sizes(self) -> DiagramSizes:
@@ -138,6 +142,27 @@ class DiagramView(QWidget):
         self._bar.setGeometry(self.width() - bar_width, 0, bar_width, int(height))
         set_scroll_range(self._bar, height, sizes.font, max(0, excess))
         self._bar.setVisible(excess > 0)
+        self._widen(width, height - bar_width)
+
+    def _widen(self, width: int, height: float) -> None:
+        """Let two endings scroll sideways instead of beginning later, because they begin with the decision."""
+        assert self._sheet is not None
+        scope, bar = self._drafts[0].scope, self._side_bar
+        if scope.other_end and scope.stops and self._sheet.is_cut:
+            sheets = (
+                lay_out(self._drafts, factor * width, height, self._sizes, self._only)
+                for factor in _WIDER
+            )
+            self._sheet = next((sheet for sheet in sheets if sheet.is_whole), self._sheet)
+        excess = round(self._sheet.width - width)
+        bar.setGeometry(0, int(height), width, bar.sizeHint().height())
+        set_scroll_range(bar, width, self._sizes.font, excess)
+        bar.setVisible(excess > 0)
+
+    @property
+    def _offset(self) -> QPointF:
+        """The point of the sheet that is in the upper left corner."""
+        return QPointF(self._side_bar.value(), self._bar.value())
 
     def _scrolled(self) -> None:
         self.update()
@@ -164,6 +189,8 @@ class DiagramView(QWidget):
             box = target.box.grown(0, 4)
             least = ceil(box.y + box.h - self._row_top)
             self._bar.setValue(min(max(self._bar.value(), least), int(box.y)))
+            least = ceil(box.x + box.w - self.width())
+            self._side_bar.setValue(min(max(self._side_bar.value(), least), int(box.x)))
             say_selected(self, target.key)
 
     def _point_at(self, section: int) -> None:
@@ -200,7 +227,7 @@ class DiagramView(QWidget):
                 words = f"{target.scope.title}. {target.scope.text} {words}"
             if is_selected:
                 words += f"\n{self.row_text}"
-            panel, box = target.panel, target.box.moved(0, -self._bar.value())
+            panel, box = target.panel, target.box.moved(-self._offset.x(), -self._offset.y())
             things.append(
                 Thing(target.key, words, box, partial(self.select, target), selected=is_selected)
             )
@@ -211,7 +238,7 @@ class DiagramView(QWidget):
     def _target_at(self, at: QPointF) -> DiagramTarget | None:
         if at.y() > self._row_top and self.selected:
             return self.selected
-        return target_at(self.targets, at.x(), at.y() + self._bar.value())
+        return target_at(self.targets, at.x() + self._offset.x(), at.y() + self._offset.y())
 
     @guarded
     def mousePressEvent(self, event: QMouseEvent) -> None:
@@ -232,14 +259,17 @@ class DiagramView(QWidget):
             self.setCursor(Qt.CursorShape.PointingHandCursor)
         else:
             self.unsetCursor()
-        self._point_at(section_at(sheet, at.x(), at.y() + self._bar.value()) if sheet else 0)
+        self._point_at(
+            section_at(sheet, at.x() + self._offset.x(), at.y() + self._offset.y()) if sheet else 0
+        )
         event.ignore()
 
     @guarded
     def wheelEvent(self, event: QWheelEvent) -> None:
         event.ignore()
         if self.scrolls:
-            self._bar.event(event)
+            is_vertical = self._bar.maximum() and not event.angleDelta().x()
+            (self._bar if is_vertical else self._side_bar).event(event)
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
@@ -286,11 +316,11 @@ class DiagramView(QWidget):
             if sheet:
                 item = selected.item if selected else None
                 section = self._pointed_section or self._marked_section
-                painter.translate(0, -self._bar.value())
+                painter.translate(-self._offset)
                 paint_primitives(
                     painter, sheet_drawing(sheet, self._theme, self._present, item, section)
                 )
-                painter.translate(0, self._bar.value())
+                painter.translate(self._offset)
             paint_primitives(painter, self._row_drawing())
             if self.hasFocus() and not selected:
                 frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), 0)

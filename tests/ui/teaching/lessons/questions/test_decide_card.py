@@ -123,7 +123,7 @@ def test_homework_does_not_name_the_missing_rule(window, monkeypatch):
     compare_endings(window, YES).leave()
     window.lessons.side_trips.show(*window.lessons.run.current.answers.values())
     assert shown(window, MissingRule) is not None
-    monkeypatch.setattr(window.lessons, "is_open_homework", lambda _: True)
+    monkeypatch.setattr(window.lessons.active, "is_open_homework", lambda _: True)
     window.lessons.side_trips.show(*window.lessons.run.current.answers.values())
     assert shown(window, MissingRule) is None
 
