@@ -1,6 +1,6 @@
 """Find where the diagram of *Why?* begins: at the origin of what the event has changed."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -22,6 +22,18 @@ _RESULTS = frozenset({Kind.WIN, Kind.COMMIT, Kind.DELETION, Kind.STEP_DOWN})
 
 _MOST_EVENTS = 1_000
 """An older origin is a part of the lanes' starting states, so that the work does not grow with the run."""
+
+
+def why_scope(
+    now: Moment,
+    told: Sequence[Sequence[int]],
+    compared: Iterable[tuple[int, int]] = (),
+    violations: Iterable[Violation] = (),
+) -> DiagramScope:
+    """Return the scope for the events of each sentence, and the ``compared`` servers and indexes."""
+    cited = tuple(tuple(at for at in events if 0 <= at < now.count) for events in told)
+    first = min((at for events in cited for at in events), default=now.count)
+    return DiagramScope(now, first, tuple(violations), cited=cited, outlined=frozenset(compared))
 
 
 def event_scope(

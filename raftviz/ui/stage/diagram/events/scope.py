@@ -33,6 +33,10 @@ class DiagramScope:
     """In a story, the number of events before its first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
     """The numbers of these sentences, unless they are simply counted."""
+    cited: tuple[tuple[int, ...], ...] = ()
+    """In an answer of *Why?*, the events of each sentence."""
+    outlined: frozenset[tuple[int, int]] = frozenset()
+    """The servers and indexes of the entries that this answer compares."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""

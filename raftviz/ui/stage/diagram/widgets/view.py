@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.drawing.words import item_name, item_reason
+from raftviz.ui.stage.diagram.drawing.words import explained_event, item_name, item_reason
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
@@ -43,6 +43,7 @@ _WIDER = 1.5, 3
 
 _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
+_ENTER = _Key.Key_Return, _Key.Key_Enter
 _ENDS: dict[int, int] = {_Key.Key_Home: 0, _Key.Key_End: -1}
 
 
@@ -54,6 +55,9 @@ class DiagramView(QWidget):
 
     section_pointed = Signal(int)
     """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
+
+    event_chosen = Signal(int)
+    """Emitted with the event of the mark or arrow on which the user has clicked or pressed Enter."""
 
     def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
         super().__init__()
@@ -193,6 +197,10 @@ class DiagramView(QWidget):
             self._side_bar.setValue(min(max(self._side_bar.value(), least), int(box.x)))
             say_selected(self, target.key)
 
+    def _choose(self, target: DiagramTarget | None) -> None:
+        if target:
+            self.event_chosen.emit(explained_event(target.item, target.now))
+
     def _point_at(self, section: int) -> None:
         if not section and (selected := self.selected):
             section = selected.section
@@ -250,6 +258,8 @@ class DiagramView(QWidget):
             position = self._bar.value()
             self.select(target)
             self._bar.setValue(position)  # The target stays under the pointer.
+            if event.position().y() <= self._row_top:
+                self._choose(target)
         event.setAccepted(target is not None)
 
     @guarded
@@ -287,6 +297,8 @@ class DiagramView(QWidget):
             return False
         if key in (_Key.Key_Down, _Key.Key_Up):
             return bool(self.targets)
+        if key in _ENTER:  # Beside other diagrams, Enter continues a lesson.
+            return bool((selected := self.selected) and selected.scope.cited)
         return key in (*_STEPS, *_ENDS, _Key.Key_Escape) and self.selected is not None
 
     @guarded
@@ -297,6 +309,8 @@ class DiagramView(QWidget):
         key, targets = original_key(event)[0], self.targets
         if key == _Key.Key_Escape:
             self.select(None)
+        elif key in _ENTER:
+            self._choose(self.selected)
         elif key in _ENDS:
             self.select(targets[_ENDS[key]])
         elif selected := self.selected:
