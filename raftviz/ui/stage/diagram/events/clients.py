@@ -54,7 +54,7 @@ class ClientNotes:
     def tickets(self, number: int) -> list[LaneNote]:
         """Return the results that an event has sent. Many results share a note, unless they are torn."""
         sent = {
-            (flight.target, flight.message.serial): flight
+            (flight.target, flight.message): flight
             for flight in reversed(self._end.branch[number].flights)
             if flight.cause == number and isinstance(flight.message, ClientResponse)
         }
@@ -63,7 +63,8 @@ class ClientNotes:
         if len(notes) <= _MOST_TICKETS:
             return notes
         commands = (
-            answered_command(self._end, flight, serial) for (_, serial), flight in sent.items()
+            answered_command(self._end, flight, result.serial)
+            for (_, result), flight in sent.items()
         )
         noun = "ticket" if all(map(passenger_of, commands)) else "result"
         return [*torn, LaneNote("ticket", counted(len(notes) - len(torn), noun))]

@@ -51,6 +51,7 @@ def compared(
             focus=focus,
             focus_words=scope.focus_words or PARTING,
             past=past,
+            tells_harm=bool(yours.violations),
             tickets=tickets,
             values=values,
             shows_disks=scope.shows_disks or shows_disks,

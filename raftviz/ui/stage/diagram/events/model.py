@@ -122,7 +122,8 @@ class MessageArrow:
     def token(self, since: int) -> LaneNote:
         """Return what stands on the arrow. If a response begins at its sign, it need not repeat this sign."""
         note = self.note or ("on its way" if self.fate == "flying" else "")
-        label = "" if self.is_response and note and self.broadcast >= since else self.label
+        has_sign = self.is_response and self.broadcast >= since and self.fate != "unsent"
+        label = "" if has_sign and note else self.label
         text = ", ".join(filter(None, (label, note)))
         return LaneNote("reply" if self.is_response else "token", text, self.term)
 

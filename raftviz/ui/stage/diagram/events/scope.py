@@ -50,6 +50,8 @@ class DiagramScope:
     """What the compared run has changed at the ``focus``."""
     tickets: tuple[Flight, ...] = ()
     """The results from the shared past that the compared run tears."""
+    tells_harm: bool = False
+    """Whether one of two compared runs violates a property."""
     values: str = ""
     """The values of the step in which the two runs decide differently at the ``focus``."""
     title: str = ""
@@ -89,7 +91,7 @@ class DiagramScope:
 
     def is_in_decisive_move(self, number: int) -> bool:
         """Return whether an event belongs to a move in which a story parts from Raft, does its harm or ends."""
-        if not (self.other_end and self.stops):
+        if not (self.tells_harm and self.stops):
             return False
         decisive = self.focus or 0, *(harm.event for harm in self.harms), self.end.count - 1
         return self.section_of(number) in map(self.section_of, decisive)

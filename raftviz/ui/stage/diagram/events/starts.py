@@ -93,7 +93,7 @@ def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple
         host.server.current_term for host in hosts if isinstance(host.server.role, Candidate)
     }
     votes = {
-        (host.id, host.server.voted_for)
+        (host.id, host.server.current_term, host.server.voted_for)
         for host in hosts
         if host.server.current_term in open_terms
         and host.server.voted_for
@@ -103,12 +103,12 @@ def _agreements(start: Moment, arrows: Sequence[MessageArrow]) -> Iterator[tuple
         for what, count in counts_at(start, host).items():
             others = [server for server in count.agreed if server != host.id]
             if what is Counted.VOTES:
-                votes.update((voter, host.id) for voter in others)
+                votes.update((voter, host.server.current_term, host.id) for voter in others)
             elif what in _AGREED and shows_count(what, start):
                 yield from ((server, _AGREED[what].format(name(host.id))) for server in others)
-    if shows_count(Counted.VOTES, start):
-        yield from (
-            (voter, f"voted {name(vote)}")
-            for voter, vote in sorted(votes)
-            if vote and voter != vote
-        )
+    for voter, term, vote in sorted(votes) if shows_count(Counted.VOTES, start) else ():
+        if voter != vote:
+            yield voter, f"voted {name(vote)}"
+            # Otherwise, the votes of two terms would look like two votes in one.
+            if start.secrecy.shows_terms and term != start.state.hosts[voter].server.current_term:
+                yield voter, f"(in t{term})"

@@ -192,6 +192,8 @@ class Placement:
         for index, note in enumerate(mark.notes):
             room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))
             places = note_places(placed, room, self.ys, self.sizes.font)
+            if note.form == "ticket":
+                places = (box for box in places if box.at(0.5, 0)[0] >= placed.box.x)
             best = x + room.w / 4 if note.form == "ticket" else x
             self._choose(
                 placed,

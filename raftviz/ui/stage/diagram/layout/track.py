@@ -205,12 +205,13 @@ class Track:
             for arrow, token in station.tokens.items()
         }
         if mark := station.mark:
+            tickets = [note for note in mark.notes if note.form == "ticket"]
             for index, note in enumerate(mark.notes):
                 if note.form != "hint":
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
                     places = sorted(note_places(placed, room, self._ys, font))
-                    # Further to the left, a ticket would seem to come before its commit.
-                    first = placed.box.x if note.form == "ticket" and not self._is_tight else 0
+                    # Further to the left, a single ticket would seem to come before its commit.
+                    first = placed.box.x if tickets == [note] else 0
                     wishes[index] = [box for box in places if box.at(0.5, 0)[0] >= first]
         for key, places in wishes.items():
             own = [

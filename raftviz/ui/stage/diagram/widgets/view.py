@@ -70,7 +70,8 @@ class DiagramView(QWidget):
         self._selected_key: object = None
         self._marked_section = self._pointed_section = 0
         self._bar = QScrollBar(Qt.Orientation.Vertical, self)
-        self._side_bar = QScrollBar(Qt.Orientation.Horizontal, self, maximum=0)
+        self._side_bar = QScrollBar(Qt.Orientation.Horizontal, self)
+        self._side_bar.setMaximum(0)
         for bar in (self._bar, self._side_bar):
             bar.hide()
             bar.valueChanged.connect(self._scrolled)
