@@ -22,6 +22,8 @@ if it was lost, is still on its way, or does more than add to a count.
 If combs are not enough, failed elections become one mark, and at last the diagram begins later. Each lane
 starts with its server's state, so the evidence for each result is still on the sheet. Text never shrinks.
 
+Only the diagram of *Why?* chooses among events, and its gaps say what they hold (``events/answer_draft.py``).
+
 The folders are the steps, and each knows only the earlier ones:
 
 1. ``events`` reads the records of a ``DiagramScope`` once, and says what happened. It knows no sizes.

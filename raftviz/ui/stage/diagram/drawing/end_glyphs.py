@@ -25,51 +25,60 @@ class EndDrawing(PanelDrawing):
     """Draws the roles or the logs, and the key of their tiles."""
 
     def ends(self) -> Drawing:
-        """Draw the role or the log that each server has at present."""
-        now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
-        left, harm = self._area.x + self._area.w, self._scope.until(now).harm
-        servers = self._ys
-        if not columns or now.secrecy.hides_cards:
-            for lane, y in servers.items():
-                box = Box(
-                    left + 0.4 * font,
-                    y - 0.8 * font,
-                    self._sheet.width - left - 0.6 * font,
-                    1.6 * font,
+        """Draw the role or the log that each server has at present. An answer has both."""
+        harm = self._scope.until(self.now).harm
+        has_logs = self._sheet.log_columns and not self.now.secrecy.hides_cards
+        if self._scope.cited or not has_logs:
+            yield from self._roles(self._sheet.logs_left if has_logs else self._sheet.width, harm)
+        if has_logs:
+            yield from self._logs(self._ys, self._sheet.logs_left, harm)
+
+    def _roles(self, right: float, harm: Harm) -> Drawing:
+        now, theme, font, left = self.now, self._theme, self._font, self._area.x + self._area.w
+        for lane, y in self._ys.items():
+            if (state := lane_state(now, lane, now.count)) is None:
+                continue
+            box = Box(left + 0.4 * font, y - 0.8 * font, right - left - 0.6 * font, 1.6 * font)
+            if state.leads:
+                colors = theme.term(state.term)
+                fill, ink, line = (
+                    (theme.broken_soft, theme.broken, theme.broken)
+                    if lane in harm.servers
+                    else (colors.solid, colors.on_solid, colors.line)
                 )
-                if (state := lane_state(now, lane, now.count)) and state.leads:
-                    colors = theme.term(state.term)
-                    fill, ink, line = (
-                        (theme.broken_soft, theme.broken, theme.broken)
-                        if lane in harm.servers
-                        else (colors.solid, colors.on_solid, colors.line)
-                    )
-                    yield from symbols.pill(box, state.role, fill, ink, self._sizes, line)
-                elif state:
-                    yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
-        else:
-            yield from self._logs(servers, left, harm)
+                yield from symbols.pill(box, state.role, fill, ink, self._sizes, line)
+            else:
+                yield self._text(state.role, box.grown(0.3 * font, 0), theme.muted)
+            if self._scope.cited and state.term:
+                yield self._text(f"term {state.term}", box.moved(0, 1.3 * font), theme.muted)
+            if self._scope.cited and y == min(self._ys.values()):
+                yield self._text("now", box.moved(0, -1.95 * font), theme.text, bold=True)
 
     def _logs(self, servers: dict[int, float], left: float, harm: Harm) -> Drawing:
         now, theme, font, columns = self.now, self._theme, self._font, self._sheet.log_columns
         cell = self._sheet.log_cell
         last = max((shown_log(now.state.hosts[lane]).last_index for lane in servers), default=0)
-        for index in range(columns.start, min(columns.stop, last + 1)):
+        for index in (index for index in columns if index <= last):
+            skips = index > columns[0] and index - 1 not in columns
             yield self._text(
-                f"#{index}", cell(index, min(servers.values()) - 1.95 * font), theme.muted
+                f"{'…' * skips}#{index}",
+                cell(index, min(servers.values()) - 1.95 * font),
+                theme.muted,
             )
         for lane, y in servers.items():
             log = shown_log(now.state.hosts[lane])
             for index, look in log_tiles(now, lane, columns, harm, font).items():
                 yield from tile(cell(index, y), look, theme, self._sizes.typeface)
-            if covered := len(range(columns[0], min(log.snapshot_index, columns[-1]) + 1)):
+                if (lane, index) in self._scope.outlined and not now.secrecy.hides_marks:
+                    yield symbols.halo(cell(index, y), theme.accent, theme)
+            if covered := sum(index <= log.snapshot_index for index in columns):
                 box = cell(columns[0], y)
                 box = box._replace(w=covered * (box.w + 2) - 2)
                 yield Figure(rounded(box, 3), Stroke(theme.muted, 1.5), theme.raised)
                 yield self._text("snapshot" if covered > 1 else "snap.", box, theme.text)
             for x, is_folded in (
                 (left, columns[0] > 1 and log.last_index),
-                (cell(columns.stop, y).x - 1, log.last_index > columns[-1]),
+                (cell(columns[-1], y).at(1, 0)[0] + 1, log.last_index > columns[-1]),
             ):
                 if is_folded:
                     yield self._text(

@@ -11,8 +11,10 @@ from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
     Stroke,
+    polygon,
     polylines,
     round_stroke,
+    rounded,
     segment,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
@@ -71,11 +73,11 @@ class _LaneDrawing(PanelDrawing):
     def _spans(
         self, lane: int, state_at: Callable[[int], _State]
     ) -> Iterator[tuple[float, float, _State]]:
-        """Yield where each state of a lane holds. It changes at the marks of this lane."""
+        """Yield where each state of a lane holds. It changes at the marks of this lane, and in gaps."""
         marks = (
             it
             for it in self._places.marks
-            if it.mark.lane == lane and it.mark.number < self.now.count
+            if (it.mark.lane == lane or it.mark.covered) and it.mark.number < self.now.count
         )
         changes = [(self._area.x, min(self._places.diagram.since, self.now.count))]
         changes += ((it.box.x + min(it.box.w, it.box.h) / 2, it.mark.number + 1) for it in marks)
@@ -135,6 +137,9 @@ class _LaneDrawing(PanelDrawing):
         marks = [item for item in items if isinstance(item, PlacedMark)]
         arrows = [item for item in items if isinstance(item, PlacedArrow)]
         for fault in (placed for placed in marks if placed.mark.lane == NETWORK):
+            if fault.mark.covered:
+                yield from self._gap(fault)
+                continue
             x, top = fault.box.at(0.5, 0)[0], self._area.y
             yield Figure(segment((x, top), (x, top + self._area.h)), Stroke(theme.muted, 1, (3, 3)))
         chosen = selected.arrow.flight if isinstance(selected, PlacedArrow) else None
@@ -149,6 +154,20 @@ class _LaneDrawing(PanelDrawing):
                 yield symbols.cross(placed.path[-1], theme, self._font)
         if isinstance(selected, PlacedMark) and selected in marks:
             yield symbols.halo(selected.box, theme.accent, theme)
+
+    def _gap(self, placed: PlacedMark) -> Drawing:
+        """Draw a band with torn edges. A lane whose term changes in the gap has its new term there."""
+        theme, box, events = self._theme, placed.box, placed.mark.covered
+        teeth = [(3 * (at % 2), box.y + _TOOTH * at) for at in range(int(box.h / _TOOTH) + 1)]
+        left = [(box.x + depth, y) for depth, y in teeth]
+        right = [(box.x + box.w - 3 + depth, y) for depth, y in reversed(teeth)]
+        yield Figure(polygon((*left, *right)), fill=blend(theme.surface, theme.muted, 0.1))
+        yield Figure(polylines(left, right), round_stroke(theme.faint, 1.0))
+        for lane, y in self._ys.items():
+            old, new = (lane_state(self.now, lane, at) for at in (events.start, events.stop))
+            if new and new.term and not (old and old.term == new.term):
+                room = self._sizes.pill(f"t{new.term}").moved(box.at(0.5, 0)[0], y)
+                yield self._text(f"t{new.term}", room, line_color(new.term, theme), bold=True)
 
     def _arrow(self, placed: PlacedArrow, *, is_selected: bool) -> Drawing:
         theme, end, until = self._theme, placed.arrow.end, None
@@ -182,6 +201,8 @@ class _LaneDrawing(PanelDrawing):
             yield from symbols.sign_drawing(
                 sign, box, theme, self._sizes, is_harmed=sign.harmed_at < now.count
             )
+        if mark.is_quiet:
+            yield Figure(rounded(placed.box.grown(0.5, 0.5), 3), fill=theme.surface, opacity=0.35)
 
     def footnote(self) -> Drawing:
         """Say that the diagram begins later, or that its author follows one entry."""

@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.events.marks import WITH_SYMBOL
 from raftviz.ui.stage.diagram.events.model import SHORTFALL, TILE_FORMS, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
-from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.layout.sizes import NUMBER_WIDTH, DiagramSizes
 from raftviz.ui.stage.ring import glyphs, message_glyphs
 
 _BOLT = ((0.2, -0.7), (-0.4, 0.12), (-0.04, 0.12), (-0.2, 0.7), (0.4, -0.12), (0.04, -0.12))
@@ -72,6 +72,9 @@ def note_drawing(
 ) -> Drawing:
     """Draw a note. A ``color`` replaces its usual one."""
     colors = theme.term(note.term)
+    for number in note.numbers:
+        yield from pill(box._replace(w=box.h), str(number), theme.accent, theme.on_accent, sizes)
+        box = box._replace(x=box.x + NUMBER_WIDTH * sizes.font, w=box.w - NUMBER_WIDTH * sizes.font)
     if note.form == "token":
         inks = (colors.solid, colors.on_solid) if note.term else (theme.muted, theme.surface)
         yield from pill(box, note.text, *inks, sizes)
@@ -84,7 +87,7 @@ def note_drawing(
         line = theme.accent if note.form == "values" else theme.muted
         yield Figure(rounded(box, 2), round_stroke(line, 1.0), theme.surface)
         yield sizes.typeface.in_box(note.text, box, sizes.font, theme.text)
-    else:
+    elif note.text:
         ink = color or (colors.line if note.term else theme.text)
         yield from _bare_text(note.text, box, ink, theme, sizes, bold=bold or note.form == "harm")
 

@@ -66,6 +66,10 @@ def item_name(item: PlacedItem, now: Moment) -> str:
         mark = item.mark
         said = (*map(_sign_words, mark.signs), *(note.text for note in mark.notes))
         name = "Network" if mark.lane == NETWORK else now.naming.name(mark.lane)
+        if mark.covered:
+            name = "Not drawn"
+        if numbers := [str(number) for note in mark.notes for number in note.numbers]:
+            name = f"Sentence {' and '.join(numbers)}, {name}"
         if content := ", ".join(dict.fromkeys(filter(None, said))):
             return f"{name}: {content}"
         return _shown(event_sentence(now.branch[mark.number], now.naming).clause, now) or name
@@ -95,7 +99,7 @@ def item_reason(item: PlacedItem, scope: DiagramScope, now: Moment) -> str:
     """Say why a mark or an arrow has happened, as far as the secrecy of ``now`` allows."""
     after = moment_after(now, explained_event(item, now) + 1)
     if isinstance(item, PlacedMark):
-        sentences = [*_mark_sentences(scope, after)]
+        sentences = [] if item.mark.covered else [*_mark_sentences(scope, after)]
     elif item.arrow.fate == "unsent":
         sender = now.naming.name(item.arrow.flight.source)
         sentences = [

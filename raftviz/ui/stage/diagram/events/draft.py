@@ -70,14 +70,20 @@ class DiagramDraft:
 
     def __init__(self, scope: DiagramScope) -> None:
         self.scope, self._branch = scope, scope.end.branch
+        self._maker, self._lanes = MarkMaker(scope), {*shown_servers(scope)}
+        self.seen_with = cache(self._with_secrecy)
+        """Returns the draft of the same events for an audience with another secrecy."""
+        self._read()
+
+    def _read(self) -> None:
+        scope = self.scope
         events = range(min(scope.first, scope.past), scope.end.count)
         changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= _QUIET)
         oldest = (
             next(islice(changing, _MOST_CHANGES, None), None) if events[_MOST_CHANGES:] else None
         )
         self.since = events.start if oldest is None else oldest + 1
-        self._messages, self._maker = MessageIndex(scope, self.since), MarkMaker(scope)
-        self._lanes = {*shown_servers(scope)}
+        self._messages = MessageIndex(scope, self.since, range(self.since, scope.end.count))
         self._marks = {mark.spot: mark for mark in self._with_last_counts()} if self._lanes else {}
         self._events = defaultdict[int, list[int]](list)
         """For each lane, the numbers of its marks."""
@@ -87,11 +93,9 @@ class DiagramDraft:
         self._marks |= {it.spot: it for it in votes_among_rivals(scope, self._marks, self.arrows)}
         shortfalls = {mark.spot: mark for mark in shortfall_marks(scope, self.arrows)}
         self.marks = [*without_implied_terms(shortfalls | self._marks, self.arrows)]
-        self.seen_with = cache(self._with_secrecy)
-        """Returns the draft of the same events for an audience with another secrecy."""
 
     def _with_secrecy(self, secrecy: Secrecy) -> "DiagramDraft":
-        return DiagramDraft(self.scope.until(attrs.evolve(self.scope.end, secrecy=secrecy)))
+        return type(self)(self.scope.until(attrs.evolve(self.scope.end, secrecy=secrecy)))
 
     def diagram(self, since: int = 0, *, joins_elections: bool = False) -> Diagram:
         """Return the diagram from an event on. Messages that are on their way come from its left edge."""
@@ -136,7 +140,7 @@ class DiagramDraft:
         for number, record in enumerate(
             self._branch.records(self.since, scope.end.count), self.since
         ):
-            if number not in named and _is_routine(record):
+            if number not in named and is_routine(record):
                 continue
             request = ended_flight(record)
             responses = self._messages.responses(request) if request else ()
@@ -287,7 +291,7 @@ def _content(flight: Flight) -> object:
     return message
 
 
-def _is_routine(record: Record) -> bool:
+def is_routine(record: Record) -> bool:
     """Return whether an event belongs to a heartbeat that changes nothing, and for which no read waits."""
     if len(record.because) != 1 or record.because[0].reason.id not in HEARTBEAT_IDS:
         return False

@@ -1,13 +1,59 @@
-"""Name what happens to the network: partitions, cut links and their healing."""
+"""Find faults and healings, and name those of the network."""
 
+from bisect import bisect_left
 from collections.abc import Collection, Iterator
+from itertools import islice
 
+from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.sim.actions.disks import FillDisk, FreeDisk
+from raftviz.core.sim.actions.network import NetworkAction
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.links.network import Link, Network
 from raftviz.raft.addresses import Naming
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote
 
 _MOST_NAMED_LINKS = 3
+
+_MOST_ACTIONS = 200
+"""Only this number of last actions is searched for faults."""
+
+
+def is_fault(record: Record) -> bool:
+    """Return whether an event interrupts a server or disturbs the network, or ends such a fault."""
+    event = record.event
+    if isinstance(event, Acted) and isinstance(event.act, NetworkAction | FillDisk | FreeDisk):
+        return not event.note
+    return not INTERRUPTIONS.isdisjoint(kinds_of(record))
+
+
+def faults_in(end: Moment, events: range) -> set[int]:
+    """Return the faults and healings among some events, without reading all of them."""
+    found = {*islice(end.branch.act_numbers(events.start, events.stop), _MOST_ACTIONS)}
+    for server in end.servers:
+        found.update(_status_change(end, server, events))
+    return {number for number in found if is_fault(end.branch[number])}
+
+
+def _status_change(end: Moment, server: int, events: range) -> range:
+    """Return an event that gave a server its last status, if there is one. It can stop without an action."""
+
+    def status(count: int) -> object:
+        return end.history.host_at(end.branch, server, count).status
+
+    if (last := status(events.stop)) == status(events.start):
+        return range(0)
+    return events[bisect_left(events, 1, key=lambda at: status(at + 1) == last) :][:1]
+
+
+def fault_words(end: Moment, events: range) -> str:
+    """Say how many faults and healings some events have, or return an empty text."""
+    if any(islice(end.branch.act_numbers(events.start, events.stop), _MOST_ACTIONS, None)):
+        return f"over {_MOST_ACTIONS} actions"
+    count = len(faults_in(end, events))
+    return {0: "", 1: "1 fault or repair"}.get(count, f"{count} faults or repairs")
 
 
 def network_mark(number: int, old: Network, new: Network, naming: Naming) -> EventMark | None:

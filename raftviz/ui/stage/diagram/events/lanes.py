@@ -72,18 +72,19 @@ def lanes_in_order(diagrams: Sequence[Diagram]) -> list[int]:
     return sorted(lanes, key=lambda lane: sides[lane][::-1])
 
 
-def longest_text(diagrams: Sequence[Diagram], columns: range) -> str:
+def longest_text(diagrams: Sequence[Diagram], columns: Sequence[int]) -> str:
     """Return the longest text among the tiles at the ends of the lanes."""
     texts = (
         entry_label(entry, log, diagram.scope.end)
         for diagram in diagrams
         for log in map(shown_log, diagram.scope.end.state.hosts.values())
-        for entry in log.slice(columns.start, columns.stop - 1)
+        for index in columns
+        for entry in log.slice(index, index)
     )
     return max(texts, key=len, default="")
 
 
-def log_columns(diagrams: Sequence[Diagram], most: int) -> range:
+def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     """Return the indexes that the ends of the lanes show. If logs do not matter, there are none."""
     signs = (sign for diagram in diagrams for mark in diagram.marks for sign in mark.signs)
     scope = diagrams[0].scope
@@ -92,21 +93,25 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> range:
     has_entries = any(sign.form in TILE_FORMS for sign in signs)
     hosts = [host for diagram in diagrams for host in diagram.scope.end.state.hosts.values()]
     is_unknown = any("log" in host.unknown for host in hosts)
-    if not (wanted or has_entries) or is_unknown or scope.end.secrecy.hides_cards:
+    if not (wanted or has_entries or scope.cited) or is_unknown or scope.end.secrecy.hides_cards:
         return range(0)
     last = max(shown_log(host).last_index for host in hosts)
+    if outlined := sorted({index for _, index in scope.outlined if 0 < index <= last}):
+        # The compared entries can be far from each other, and from the ends of the logs.
+        ranked = outlined[0], *outlined[::-1], *wanted, *range(last, 0, -1)[:most]
+        return sorted([*dict.fromkeys(ranked)][: max(2, most)])
     first = max(1, min([last - most + 1, *wanted]))
     return range(first, min(first + most, last + 1))
 
 
 def log_tiles(
-    moment: Moment, lane: int, columns: range, harm: Harm, font: int
+    moment: Moment, lane: int, columns: Sequence[int], harm: Harm, font: int
 ) -> dict[int, TileLook]:
     """Return the tiles at the end of a server's lane, by their indexes."""
     host, secrecy, tiles = moment.state.hosts[lane], moment.secrecy, {}
     members = changes_in_log(moment, host)
     shows_disk = secrecy.shows_saving and bool(host.disk.writes) and "durable" not in host.unknown
-    for entry in shown_log(host).slice(columns[0], columns[-1]):
+    for entry in (entry for index in columns for entry in shown_log(host).slice(index, index)):
         commit: Commitment = "known" if entry.index <= host.server.commit_index else "open"
         look = TileLook(
             entry.term if secrecy.shows_terms else 0,

@@ -189,7 +189,8 @@ class MarkMaker:
         if kind is Kind.DECISION:
             reason = change.because and change.because.reason
             is_secret = reason is why.HOLD_COMMIT and Kind.COMMIT not in self._shown
-            is_idle = change.number != scope.focus and (
+            is_named = change.number == scope.focus or scope.cites(change.number)
+            is_idle = not is_named and (
                 reason is why.IGNORE_REJECTION
                 or (reason is why.HOLD_COMMIT and not _counts_new_copy(change))
             )
@@ -199,7 +200,7 @@ class MarkMaker:
         if kind is Kind.KNOWN_COMMIT:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
-            is_told = scope.is_in_decisive_move(change.number)
+            is_told = scope.is_in_decisive_move(change.number) or scope.cites(change.number)
             return responds or is_told or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
         if kind is Kind.REJECTION:
             request = ended_flight(change.record)

@@ -1,7 +1,7 @@
 """Follow the messages between servers: where each begins and ends, and which request it answers."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.actions.messages import Release
@@ -45,15 +45,16 @@ def serves_read(message: raft.Message, leader: Part | None, follower: int) -> bo
 
 
 class MessageIndex:
-    """The messages between servers that were on their way in a scope, from the event ``since`` on."""
+    """The messages between servers that were on their way at the event ``since``, or in later ``events``."""
 
-    def __init__(self, scope: DiagramScope, since: int) -> None:
+    def __init__(self, scope: DiagramScope, since: int, events: Iterable[int]) -> None:
         self._scope, self._end, self._branch = scope, scope.end, scope.end.branch
         self.endings: dict[int, int] = {}
         """For the id of each message, the event in which it was handled or lost."""
         self._held_at: dict[int, int] = {}
         flights = {**self._branch.flights(since)}
-        for number, record in enumerate(self._branch.records(since, scope.end.count), since):
+        for number in events:
+            record = self._branch[number]
             for flight in record.flights:
                 flights[flight.id] = flight
                 if isinstance(flight, HeldFlight):

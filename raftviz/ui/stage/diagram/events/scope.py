@@ -89,6 +89,10 @@ class DiagramScope:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
 
+    def cites(self, number: int | None) -> bool:
+        """Return whether a sentence of an answer tells an event."""
+        return any(number in events for events in self.cited)
+
     def excludes(self, server: int) -> bool:
         """Return whether an author has left out the lane of a server."""
         return bool(self.servers) and server > 0 and server not in self.servers

@@ -7,6 +7,7 @@ from functools import cache, partial
 
 import attrs
 
+from raftviz.ui.stage.diagram.events.answer_draft import AnswerDraft
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.model import Diagram
 from raftviz.ui.stage.diagram.layout.alignment import Abreast, aligned, sweep
@@ -178,6 +179,18 @@ def _tight_fit(
     return short, fit, _Form.DECISIVE_OPEN
 
 
+def _answer_fit(
+    draft: AnswerDraft, with_ends: Callable[..., SheetFrame], sizes: DiagramSizes
+) -> tuple[SheetFrame, _Fit | None, _Form]:
+    """Return the same as ``_tight_fit`` for an answer, which gives up detail and never begins later."""
+    frames = with_ends(), with_ends(ends="short")
+    for diagram in draft.diagrams():
+        if fit := _Fitter(frames[-1].panels, sizes).fit([diagram], _Form.TIGHT):
+            frame = next(it for it in frames if fit.right <= _Fitter(it.panels, sizes).right)
+            return frame, fit, _Form.OPEN
+    return frames[-1], None, _Form.TIGHT
+
+
 def lay_out(
     drafts: Sequence[DiagramDraft],
     width: float,
@@ -191,7 +204,10 @@ def lay_out(
     """
     diagrams = [draft.diagram() for draft in drafts]
     with_ends = partial(frame_of, diagrams, width, height, sizes, only)
-    frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes)
+    if isinstance(drafts[0], AnswerDraft):
+        frame, fit, widest = _answer_fit(drafts[0], with_ends, sizes)
+    else:
+        frame, fit, widest = _tight_fit(drafts, diagrams, with_ends, sizes)
     fitter = _Fitter(frame.panels, sizes)
     if only is not None and (fit is None or any(diagram.is_cut for diagram in fit.diagrams)):
         return lay_out([drafts[only]], width, height, sizes)

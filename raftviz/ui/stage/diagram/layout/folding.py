@@ -6,6 +6,7 @@ from itertools import pairwise
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import carries_data
 from raftviz.ui.stage.diagram.events.model import (
@@ -35,7 +36,10 @@ class Station:
     def is_plain(self) -> bool:
         """Whether only a message ends here, so that its order among those on other lanes means nothing."""
         asks = any(not arrow.is_response for arrow in self.outgoing)
-        return self.incoming is not None and not asks and not (self.mark and self.mark.is_result)
+        follows = self.mark and self.mark.is_quiet and self.mark.kind in (Kind.COPY, Kind.VOTE)
+        return (
+            bool(self.incoming or follows) and not asks and not (self.mark and self.mark.is_result)
+        )
 
 
 Column = list[Station]
@@ -46,6 +50,8 @@ def key_broadcasts(diagram: Diagram) -> tuple[set[int], set[int]]:
     """Return the broadcasts that fold last: the decisive one, and the first one."""
     focus = diagram.scope.focus
     decisive = {it.broadcast for it in diagram.arrows if focus is not None and it.end == focus}
+    if cited := diagram.scope.cited:
+        decisive = {it.broadcast for it in diagram.arrows if it.end in cited[-1]}
     begun = (arrow.broadcast for arrow in diagram.arrows if arrow.broadcast >= diagram.since)
     return decisive, {*sorted(begun)[:1]}
 
@@ -85,9 +91,10 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
             comb, passed, section = [station], set(), scope.section_of(number)
             columns.append(comb)
             continue
-        assert arrow is not None
-        folds = not (arrow.is_response or arrow.note or arrow.broadcast in opened or lane in passed)
-        if folds and comb and arrow.start == comb[0].spot:
+        folds = arrow and not (
+            arrow.is_response or arrow.note or arrow.broadcast in opened or lane in passed
+        )
+        if arrow and folds and comb and arrow.start == comb[0].spot:
             comb.append(station)
         else:
             columns.append([station])
@@ -124,7 +131,11 @@ def _is_implied(
     """Return whether a response says no more than the sign at which it begins."""
     if not arrow.is_response or arrow.fate != "arrived" or arrow.note or goal is None:
         return False
-    if arrow.origin < diagram.since or arrow.end == diagram.scope.focus:
+    if (
+        arrow.origin < diagram.since
+        or arrow.end == diagram.scope.focus
+        or diagram.scope.cites(arrow.end)
+    ):
         return False
     has_sign = arrow.start in answers or arrow.broadcast >= diagram.since
     return has_sign and (goal.mark is None or goal.mark.is_result)

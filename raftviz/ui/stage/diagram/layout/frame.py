@@ -13,7 +13,7 @@ from raftviz.ui.stage.diagram.layout.sizes import NOTE_HEIGHT, SIGN_HEIGHT, Diag
 
 # These lengths are multiples of the text size.
 FOLD_WIDTH, LINE_HEIGHT, TITLE_SCALE, FOOT_HEIGHT = 1.1, 1.45, 1.1, 1.2
-_RULER_HEIGHT, _TITLE_PADDING, _ROLE_WIDTH = 1.5, 0.45, 6.0
+ROLE_WIDTH, _RULER_HEIGHT, _TITLE_PADDING = 6.0, 1.5, 0.45
 _NARROWEST_TILE, _WIDEST_TILE = 3.0, 5.5
 
 _LEAST_PITCH = SIGN_HEIGHT + NOTE_HEIGHT + 0.1
@@ -45,7 +45,7 @@ class SheetFrame:
     """The rooms of all diagrams, the indexes of the logs at their ends, and the height that they need."""
 
     panels: tuple[PanelFrame, ...]
-    log_columns: range
+    log_columns: Sequence[int]
     height: float
 
 
@@ -101,14 +101,15 @@ def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: Dia
     return min(max(sizes.words(text).w for text in texts), width / 5) + 0.8 * sizes.font
 
 
-def _ends_width(diagrams: Sequence[Diagram], logs: range, sizes: DiagramSizes) -> float:
+def _ends_width(diagrams: Sequence[Diagram], logs: Sequence[int], sizes: DiagramSizes) -> float:
     font = sizes.font
     if not logs:
-        return font * _ROLE_WIDTH
+        return font * ROLE_WIDTH
     text = sizes.pill(longest_text(diagrams, logs)).w
     return (
         len(logs) * min(max(text, _NARROWEST_TILE * font), _WIDEST_TILE * font)
         + 2 * FOLD_WIDTH * font
+        + ROLE_WIDTH * font * bool(diagrams[0].scope.cited)
     )
 
 

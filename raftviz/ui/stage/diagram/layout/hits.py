@@ -42,6 +42,11 @@ class DiagramTarget:
         return section_of(item.arrow.origin) or section_of(item.arrow.end or 0)
 
     @property
+    def is_gap(self) -> bool:
+        """Whether it stands for many events."""
+        return isinstance(self.item, PlacedMark) and bool(self.item.mark.covered)
+
+    @property
     def box(self) -> Box:
         """The rectangle of its signs, of its token, or else of its line."""
         return self.item.box

@@ -148,7 +148,9 @@ class Placement:
         goal = self._stations[arrow.goal]
         first = goal.signs[0]
         if arrow.fate == "lost":
-            shift = -CROSS_WIDTH * font if goal.station.mark else first.w
+            shift = (
+                -CROSS_WIDTH * font if goal.station.mark and goal.station.mark.signs else first.w
+            )
             tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward

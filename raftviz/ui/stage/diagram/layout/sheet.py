@@ -1,9 +1,11 @@
 """A sheet with one diagram, or with two above each other."""
 
+from collections.abc import Sequence
+
 import attrs
 
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, PanelFrame
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, ROLE_WIDTH, PanelFrame
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
@@ -23,7 +25,7 @@ class DiagramSheet:
     panels: tuple[DiagramPanel, ...]
     borders: tuple[float, ...]
     """Where the past and each sentence end."""
-    log_columns: range
+    log_columns: Sequence[int]
     width: float
     height: float
     sizes: DiagramSizes
@@ -43,9 +45,16 @@ class DiagramSheet:
         """Whether the sheet is wide enough for its diagrams from their start."""
         return bool(self.panels) and not self.is_cut
 
+    @property
+    def logs_left(self) -> float:
+        """Where the logs begin. In an answer, the roles stand between them and the lanes."""
+        places = self.panels[0].places
+        roles = ROLE_WIDTH * self.sizes.font if places.diagram.scope.cited else 0
+        return places.area.at(1, 0)[0] + roles
+
     def log_cell(self, index: int, y: float) -> Box:
         """Return the place of an entry at the end of the lane at this height."""
-        font, left = self.sizes.font, self.panels[0].places.area.at(1, 0)[0]
+        font, left = self.sizes.font, self.logs_left
         wide = ((self.width - left) / font - 2 * FOLD_WIDTH) / len(self.log_columns)
-        x = left + (FOLD_WIDTH + (index - self.log_columns[0]) * wide) * font
+        x = left + (FOLD_WIDTH + self.log_columns.index(index) * wide) * font
         return Box(x, y - 1.3 * font, wide * font - 2, 2.6 * font)

@@ -10,7 +10,7 @@ from raftviz.ui.stage.diagram.events.model import LaneNote, LaneSign
 FONT_PX, SLIDE_FONT_PX = 13, 18
 
 # These lengths are multiples of the text size.
-SIGN_HEIGHT, NOTE_HEIGHT = 1.5, 1.25
+SIGN_HEIGHT, NOTE_HEIGHT, NUMBER_WIDTH = 1.5, 1.25, 1.45
 _DOT, _PADDING = 0.6, 0.7
 
 
@@ -35,7 +35,8 @@ class DiagramSizes:
     def note(self, note: LaneNote, *, bold: bool = False) -> Box:
         """Return the room for a note."""
         if note.form in ("words", "hint"):
-            return self.words(note.text, bold=bold)
+            numbers = len(note.numbers) * NUMBER_WIDTH * self.font
+            return self.words(note.text, bold=bold).grown(numbers / 2, 0)
         return self.pill(note.text, bold=note.form not in ("request", "values"))
 
     def sign(self, sign: LaneSign) -> Box:

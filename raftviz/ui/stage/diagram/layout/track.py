@@ -21,7 +21,7 @@ from raftviz.ui.stage.diagram.layout.folding import Column, Station
 from raftviz.ui.stage.diagram.layout.sizes import NOTE_HEIGHT, SIGN_HEIGHT, DiagramSizes
 
 # These lengths are multiples of the text size.
-_GAP, _STAGGER, _BRANCH = 0.3, 0.15, 0.9
+_GAP, _STAGGER, _BRANCH, _BAND = 0.3, 0.15, 0.9, 2.3
 
 _SLANT = 0.17
 """An arrow goes at least this far to the right for each pixel of its height."""
@@ -59,6 +59,10 @@ def note_places(
     """Yield the places above and below a station at which a note of this size still touches it."""
     box, lane, out = placed.box, placed.station.spot[1], placed.out
     away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
+    if placed.station.mark and placed.station.mark.covered:
+        for x in (out, box.x + half, box.x + box.w - half):
+            yield room.moved(x, max(ys.values()) + away)
+        return
     if lane == NETWORK:
         for y in (min(ys.values()) - away, max(ys.values()) + away):
             yield room.moved(box.x + box.w + half, y)
@@ -72,7 +76,8 @@ def note_places(
 
 def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
     """Return whether the words of a mark stand out."""
-    return mark.kind is Kind.WIN or mark.lane == NETWORK or scope.is_focus(*mark.spot)
+    is_fault = mark.lane == NETWORK and not mark.covered
+    return mark.kind is Kind.WIN or is_fault or scope.is_focus(*mark.spot)
 
 
 class Track:
@@ -184,6 +189,10 @@ class Track:
     def _with_signs(self, station: Station, x: float) -> PlacedStation:
         signs = station.mark.signs if station.mark else ()
         y = self._ys.get(station.spot[1], min(self._ys.values()))
+        if station.mark and station.mark.covered:
+            top = y - SIGN_HEIGHT * self._font / 2
+            height = max(self._ys.values()) - y + SIGN_HEIGHT * self._font
+            return PlacedStation(station, [Box(x, top, _BAND * self._font, height)])
         if signs and station.incoming and station.incoming.fate == "lost":
             x += CROSS_WIDTH * self._font
         return PlacedStation(station, self._sizes.row(signs or (DOT,), x, y))

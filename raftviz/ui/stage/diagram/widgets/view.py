@@ -23,6 +23,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.drawing.words import explained_event, item_name, item_reason
+from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
@@ -93,7 +94,7 @@ class DiagramView(QWidget):
         """Show the diagrams of one or two scopes. If only ``present`` changes, the diagram grows and nothing moves."""
         self._present = present
         if [*scopes] != [draft.scope for draft in self._drafts]:
-            self._drafts, self._sheet = [*map(DiagramDraft, scopes)], None
+            self._drafts, self._sheet = [*map(draft_of, scopes)], None
             self._bar.hide()
             self.select(None)
         self.update()
@@ -150,10 +151,11 @@ class DiagramView(QWidget):
         self._widen(width, height - bar_width)
 
     def _widen(self, width: int, height: float) -> None:
-        """Let two endings scroll sideways instead of beginning later, because they begin with the decision."""
+        """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
         assert self._sheet is not None
         scope, bar = self._drafts[0].scope, self._side_bar
-        if scope.other_end and scope.stops and self._sheet.is_cut:
+        are_endings_cut = scope.other_end and scope.stops and self._sheet.is_cut
+        if are_endings_cut or (scope.cited and not self._sheet.panels):
             sheets = (
                 lay_out(self._drafts, factor * width, height, self._sizes, self._only)
                 for factor in _WIDER
@@ -199,7 +201,7 @@ class DiagramView(QWidget):
             say_selected(self, target.key)
 
     def _choose(self, target: DiagramTarget | None) -> None:
-        if target:
+        if target and not target.is_gap:
             self.event_chosen.emit(explained_event(target.item, target.now))
 
     def _point_at(self, section: int) -> None:

@@ -1,0 +1,54 @@
+"""The marks of the events that an answer cites. Even a heartbeat, a loss or a changed setting gets one."""
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions.messages import MessageAction
+from raftviz.core.sim.actions.variants import VariantAction
+from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
+from raftviz.system.text_rules import elided
+from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote, LaneSign
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.events.visibility import shown_kinds
+
+_LONGEST_ACTION = 26
+
+
+def with_numbers(mark: EventMark, scope: DiagramScope) -> EventMark:
+    """Return a mark whose words begin with the numbers of the sentences that cite its event."""
+    numbers = tuple(at for at, events in enumerate(scope.cited, 1) if mark.number in events)
+    notes = [*mark.notes]
+    has_words = notes and notes[0].form in ("words", "hint")
+    first = notes.pop(0) if has_words else LaneNote("words", "")
+    return attrs.evolve(mark, notes=(first._replace(form="words", numbers=numbers), *notes))
+
+
+def plain_mark(scope: DiagramScope, number: int) -> EventMark:
+    """Return a mark for an event that other diagrams leave out. A client's event stands on its server's lane."""
+    record, shown = scope.end.branch[number], shown_kinds(scope.end)
+    lane, words = max(record.part, NETWORK), ""
+    signs: tuple[LaneSign, ...] = (DOT,)
+    match record.event:
+        case Lost(flight=flight, why=why):
+            lane = flight.target if flight.target > 0 else flight.source
+            if why != "untold":
+                signs, words = (), "lost"
+        case _ if record.part < 0 and record.flights:
+            lane = record.flights[0].target
+            if Kind.RESPONSE in shown:
+                words = f"“{scope.words_of(record.flights[0]).label}” is sent"
+        case Delivered(flight=flight) if record.part < 0:
+            lane, words = flight.source, "answer arrives" * (Kind.RESPONSE in shown)
+        case Delivered(waits=True):
+            words = "message waits"
+        case Wrote(failed=failed) if Kind.FINISHED_WRITE in shown:
+            words = "write fails" if failed else "saves"
+        case Acted(act=VariantAction()):
+            words = "rules change"
+        case Acted(act=MessageAction() as act):
+            words = f"{act.word} message"
+        case Acted(act=act) if Kind.DECISION in shown and record.part >= 0:
+            words = elided(act_to_text(act), _LONGEST_ACTION)
+    notes = (LaneNote("words", words),) if words else ()
+    return EventMark(number, lane, Kind.DETAIL, () if lane == NETWORK else signs, notes)
