@@ -17,7 +17,7 @@ from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.events.draft import DiagramDraft
+from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
@@ -84,7 +84,7 @@ def moment_at(end, count):
 
 
 def sheet_of(*scopes, width=1300, height=700, font=13):
-    return lay_out([*map(DiagramDraft, scopes)], width, height, DiagramSizes(FixedTypeface(), font))
+    return lay_out([*map(draft_of, scopes)], width, height, DiagramSizes(FixedTypeface(), font))
 
 
 def labels_of(sheet, present=None):

@@ -1,160 +1,177 @@
-"""The diagram of *Why?* has the causes of an event, however old they are."""
+"""The diagram of *Why?* has the events of its sentences, however old they are."""
 
+from functools import cache
+from random import Random
+
+import attrs
 import pytest
+from PySide6.QtCore import QPointF, Qt
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
-from raftviz.core.explain.causes.fact_index import EventFacts
-from raftviz.core.properties.properties import ELECTION_SAFETY, LEADER_COMPLETENESS
-from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.session import Session
-from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.base.theme.primitives import Label
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.events.causes import event_scope, violation_scope
-from raftviz.ui.stage.diagram.events.draft import DiagramDraft
-from raftviz.ui.stage.diagram.layout.fitting import lay_out
-from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
+from raftviz.ui.stage.diagram.drawing.symbols import halo
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.causes import why_scope
+from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
+from tests.ui.stage.diagram.sheets import (
+    after_script,
+    in_recording,
+    labels_of,
+    of_correct_raft,
+    on_clock,
+    on_whiteboard,
+    sheet_of,
+)
 from tests.work_counter import work_of
 
-REPLACED_ENTRY = """cluster 5 no_op=off
-whiteboard on
-elect S1 with S2 S3
-request x=1 to S1
-copy S1 -> S2
-elect S5
-elect S5 with S3 S4
-request x=2 to S5
-copy S5 -> S1
-copy S5 -> S2
-"""
-
-TWO_LEADERS = """cluster 3 no_op=off
-whiteboard on
-elect S1 with S2
-crash S2
-wipe S2
-restart S2
-elect S3 with S2
-"""
-
-LATE_LOSS = """cluster 3 latency=10ms disk=0ms requests=50ms machine=seats
+OLD_CRASH = """raft 1
+cluster 3 latency=10ms disk=0ms requests=50ms machine=seats
 timeout S1
-at {seconds}s crash S3
-run 200ms
-crash S1
-crash S2
-wipe S2
-restart S2
+at 200ms crash S3
+run {seconds}s
+partition S3
+heal
 restart S3
-run 20ms
 timeout S3
-run 30ms
+run 15ms
 """
-"""However long the run is, the new leader lacks the bookings of the last 200 ms."""
+"""S3 misses all bookings after its crash, so the others refuse their votes."""
 
 
-class IndexedRun:
-    def __init__(self, text):
-        self.session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
-        self.session.go_to_end()
-        self.facts = EventFacts(self.session.history, self.session.branch)
-        self.facts.extend()
-
-    def after_last(self, kind):
-        numbers = reversed(range(self.session.count))
-        number = next(at for at in numbers if kind in kinds_of(self.session.branch[at]))
-        return moment_after(self.session.moment, number + 1)
-
-    def of_event(self, kind):
-        return event_scope(self.facts, self.after_last(kind))
-
-    def of_violation(self, violated):
-        found = next(it for it in self.session.violations if it.property is violated)
-        end = moment_after(self.session.moment, found.event + 1)
-        return violation_scope(self.facts, end, found)
+def events_of(end, kind):
+    return [number for number in range(end.count) if kind in kinds_of(end.branch[number])]
 
 
-@pytest.fixture
-def sizes(qapp):
-    return DiagramSizes(QtTypeface(qapp.font().family()))
+@cache
+def refusal(seconds=1):
+    end = after_script(OLD_CRASH.format(seconds=seconds)).moment
+    compared = [(host.id, host.server.log.last_index) for host in end.state.hosts.values()]
+    return why_scope(end, [events_of(end, Kind.CRASH), events_of(end, Kind.REFUSAL)], compared)
 
 
-def diagram_of(scope):
-    return DiagramDraft(scope).diagram()
+def places_of(scope):
+    return sheet_of(scope, width=980).panels[0].places
 
 
-def fitting_sheet(scope, width, sizes):
-    return lay_out([DiagramDraft(scope)], width, 0, sizes)
+def numbered_events(sheet):
+    marks = sheet.panels[0].places.marks
+    return {(at, it.mark.number) for it in marks for note, _ in it.notes for at in note.numbers}
 
 
-def marks_of(scope):
-    return {(mark.lane, mark.kind) for mark in diagram_of(scope).marks}
-
-
-@pytest.mark.parametrize(("kind", "counted"), [(Kind.WIN, {3, 4}), (Kind.COMMIT, {1, 2})])
-def test_a_result_has_the_responses_of_its_majority(kind, counted):
-    arrows = diagram_of(IndexedRun(REPLACED_ENTRY).of_event(kind)).arrows
-    assert {arrow.flight.source for arrow in arrows if arrow.flight.target == 5} == counted
-
-
-def test_a_deletion_has_the_way_of_its_entry_and_the_win_of_the_sender():
-    marks = marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION))
-    assert marks >= {(1, Kind.APPEND), (2, Kind.COPY), (5, Kind.WIN), (2, Kind.DELETION)}
-
-
-def test_the_response_of_the_explained_event_is_left_out():
-    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.DELETION)
-    assert max(arrow.origin for arrow in diagram_of(scope).arrows) < scope.focus
-
-
-def test_a_step_down_has_the_win_of_the_new_leader():
-    assert (5, Kind.WIN) in marks_of(IndexedRun(REPLACED_ENTRY).of_event(Kind.STEP_DOWN))
-
-
-def test_a_timeout_has_no_diagram():
-    assert not IndexedRun(REPLACED_ENTRY).of_event(Kind.ELECTION)
-
-
-def test_a_violation_has_the_crash_and_the_restart_between_its_events():
-    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY))
-    assert marks >= {(2, Kind.CRASH), (2, Kind.RESTART)}
-
-
-def test_a_violation_has_both_events():
-    marks = marks_of(IndexedRun(TWO_LEADERS).of_violation(ELECTION_SAFETY))
-    assert marks >= {(1, Kind.WIN), (3, Kind.WIN)}
-
-
-def test_a_narrow_sheet_has_no_words_after_its_lanes(sizes):
-    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
-    sheet = fitting_sheet(scope, 380, sizes)
-    area = sheet.panels[0].places.area
-    labels = [part for part in sheet_drawing(sheet, LIGHT) if isinstance(part, Label)]
-    assert max(label.x for label in labels) < area.x + area.w
-    assert area.x + area.w > sheet.width - sizes.font
-
-
-def test_a_column_without_room_has_no_diagram(sizes):
-    scope = IndexedRun(REPLACED_ENTRY).of_event(Kind.WIN)
-    assert not fitting_sheet(scope, 20, sizes).panels
+def cited_events(scope):
+    return {(at, number) for at, events in enumerate(scope.cited, 1) for number in events}
 
 
 @pytest.mark.long
-def test_the_work_does_not_grow_with_the_run(sizes):
-    def draw(scope):
-        sheet = fitting_sheet(scope, 2_000, sizes)
-        return [*sheet_drawing(sheet, LIGHT)]
+@pytest.mark.parametrize("run", [on_clock, of_correct_raft, on_whiteboard, in_recording])
+@pytest.mark.parametrize("seed", range(5))
+def test_any_event_is_drawn_with_the_number_of_its_sentence(run, seed):
+    whole, random = run(seed), Random(seed)
+    for _ in range(6):
+        sentences = [random.sample(range(whole.end.count), 1) for _ in range(3)]
+        scope = why_scope(whole.end, sentences, (), whole.violations)
+        sheet = sheet_of(scope, width=980)
+        assert numbered_events(sheet) == cited_events(scope)
+        assert {label.text for label in labels_of(sheet)} >= {"1", "2", "3"}
+        assert "Sentence 1" in sheet_description(sheet)
 
-    def works(seconds):
-        run = IndexedRun(LATE_LOSS.format(seconds=seconds))
-        commit = run.after_last(Kind.COMMIT)
-        return (
-            work_of(lambda: draw(event_scope(run.facts, commit))),
-            work_of(lambda: draw(run.of_violation(LEADER_COMPLETENESS))),
-        )
 
-    for short, long in zip(works(6), works(30), strict=True):
-        assert long < 1.1 * short
+def test_a_cited_event_has_its_message():
+    assert {it.arrow.end for it in places_of(refusal()).arrows} == {*refusal().cited[1]}
+
+
+def test_the_faults_and_healings_between_the_sentences_have_words():
+    words = {it.mark.words for it in places_of(refusal()).marks}
+    assert words >= {"partition: S3", "heals", "restarts"}
+
+
+def test_another_event_has_only_its_signs():
+    (timeout,) = (it for it in places_of(refusal()).marks if it.mark.kind is Kind.ELECTION)
+    assert timeout.signs
+    assert not timeout.notes
+
+
+def test_each_commit_is_drawn_or_in_a_gap():
+    places = places_of(refusal())
+    shown = {at for it in places.marks for at in it.mark.covered or [it.mark.number]}
+    assert shown >= {at for at in events_of(refusal().end, Kind.COMMIT) if at >= min(shown)}
+
+
+def test_a_gap_counts_its_terms_and_commits():
+    end = refusal().end
+    committed = end.state.hosts[1].server.commit_index
+    assert gap_mark(end, range(end.count)).words.endswith(f": 2 terms, {committed} commits")
+
+
+def test_a_gap_counts_nothing_that_is_secret(monkeypatch):
+    monkeypatch.setattr(Secrecy, "shows_commits", False)
+    end = refusal().end
+    assert "commit" not in gap_mark(end, range(end.count)).words
+
+
+def test_a_gap_counts_the_faults_that_have_no_room():
+    end = after_script("raft 1\ncluster 3\n" + "crash S1\nrestart S1\n" * 20).moment
+    scope = why_scope(end, [events_of(end, Kind.CRASH)[:1], events_of(end, Kind.RESTART)[-1:]])
+    assert "38 faults" in places_of(scope).marks[1].mark.words
+
+
+def test_compared_entries_are_outlined_even_if_they_are_far_apart():
+    sheet = sheet_of(refusal(), width=980)
+    drawing, ys = [*sheet_drawing(sheet, LIGHT)], sheet.panels[0].places.ys
+    for server, index in refusal().outlined:
+        assert halo(sheet.log_cell(index, ys[server]), LIGHT.accent, LIGHT) in drawing
+
+
+def test_the_lanes_end_in_the_present_roles_and_terms():
+    assert {label.text for label in labels_of(sheet_of(refusal()))} >= {"candidate", "term 2"}
+
+
+def test_a_narrow_sheet_has_no_words_after_its_lanes():
+    sheet = sheet_of(attrs.evolve(refusal(), cited=refusal().cited[1:]), width=440)
+    area = sheet.panels[0].places.area
+    assert max(label.x for label in labels_of(sheet)) < area.x + area.w
+    assert area.x + area.w > sheet.width - sheet.sizes.font
+
+
+def test_a_column_without_room_has_no_diagram():
+    assert not sheet_of(refusal(), width=20).panels
+
+
+@pytest.mark.long
+def test_the_work_does_not_grow_with_the_age_of_the_root():
+    def work(scope):
+        return work_of(lambda: labels_of(sheet_of(scope)))
+
+    assert work(refusal(30)) < 1.1 * work(refusal(3))
+
+
+@pytest.fixture
+def view(qtbot):
+    view = DiagramView(LIGHT)
+    qtbot.addWidget(view)
+    view.resize(1300, 500)
+    view.show_scopes([refusal()])
+    return view
+
+
+def click(qtbot, view, target):
+    at = QPointF(*target.box.at(0.5, 0.5)).toPoint()
+    qtbot.mouseClick(view, Qt.MouseButton.LeftButton, pos=at)
+
+
+def test_a_click_and_enter_choose_the_event_of_a_mark(qtbot, view):
+    chosen = []
+    view.event_chosen.connect(chosen.append)
+    click(qtbot, view, view.targets[0])
+    qtbot.keyClick(view, Qt.Key.Key_Return)
+    assert chosen == [refusal().first] * 2
+
+
+def test_a_click_on_a_gap_chooses_no_event(qtbot, view):
+    with qtbot.assertNotEmitted(view.event_chosen):
+        click(qtbot, view, next(target for target in view.targets if target.is_gap))
+    assert view.selected.is_gap

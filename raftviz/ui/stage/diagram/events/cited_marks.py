@@ -4,6 +4,7 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import Acted, Delivered, Lost, Wrote
@@ -44,11 +45,15 @@ def plain_mark(scope: DiagramScope, number: int) -> EventMark:
             words = "message waits"
         case Wrote(failed=failed) if Kind.FINISHED_WRITE in shown:
             words = "write fails" if failed else "saves"
-        case Acted(act=VariantAction()):
-            words = "rules change"
-        case Acted(act=MessageAction() as act):
-            words = f"{act.word} message"
-        case Acted(act=act) if Kind.DECISION in shown and record.part >= 0:
-            words = elided(act_to_text(act), _LONGEST_ACTION)
+        case Acted(act=act) if record.part >= 0:
+            words = _action_words(act) if Kind.DECISION in shown else "action"
     notes = (LaneNote("words", words),) if words else ()
     return EventMark(number, lane, Kind.DETAIL, () if lane == NETWORK else signs, notes)
+
+
+def _action_words(act: Action) -> str:
+    if isinstance(act, VariantAction):
+        return "rules change"  # The name of a bug can be secret.
+    if isinstance(act, MessageAction):
+        return f"{act.word} message"
+    return elided(act_to_text(act), _LONGEST_ACTION)
