@@ -57,6 +57,10 @@ def places_of(scope):
     return sheet_of(scope, width=980).panels[0].places
 
 
+def words_of(mark):
+    return ", ".join(note.text for note in mark.notes)
+
+
 def numbered_events(sheet):
     marks = sheet.panels[0].places.marks
     return {(at, it.mark.number) for it in marks for note, _ in it.notes for at in note.numbers}
@@ -104,19 +108,19 @@ def test_each_commit_is_drawn_or_in_a_gap():
 def test_a_gap_counts_its_terms_and_commits():
     end = refusal().end
     committed = end.state.hosts[1].server.commit_index
-    assert gap_mark(end, range(end.count)).words.endswith(f": 2 terms, {committed} commits")
+    assert words_of(gap_mark(end, range(end.count))).endswith(f", 2 terms, {committed} commits")
 
 
 def test_a_gap_counts_nothing_that_is_secret(monkeypatch):
     monkeypatch.setattr(Secrecy, "shows_commits", False)
     end = refusal().end
-    assert "commit" not in gap_mark(end, range(end.count)).words
+    assert "commit" not in words_of(gap_mark(end, range(end.count)))
 
 
 def test_a_gap_counts_the_faults_that_have_no_room():
     end = after_script("raft 1\ncluster 3\n" + "crash S1\nrestart S1\n" * 20).moment
     scope = why_scope(end, [events_of(end, Kind.CRASH)[:1], events_of(end, Kind.RESTART)[-1:]])
-    assert "38 faults" in places_of(scope).marks[1].mark.words
+    assert "38 faults" in words_of(places_of(scope).marks[1].mark)
 
 
 def test_compared_entries_are_outlined_even_if_they_are_far_apart():

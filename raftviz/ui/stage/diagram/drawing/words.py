@@ -68,11 +68,12 @@ def item_name(item: PlacedItem, now: Moment) -> str:
         name = "Network" if mark.lane == NETWORK else now.naming.name(mark.lane)
         if mark.covered:
             name = "Not drawn"
-        if numbers := [str(number) for note in mark.notes for number in note.numbers]:
-            name = f"Sentence {' and '.join(numbers)}, {name}"
+        cited = "".join(f"Sentence {number}, " for note in mark.notes for number in note.numbers)
         if content := ", ".join(dict.fromkeys(filter(None, said))):
-            return f"{name}: {content}"
-        return _shown(event_sentence(now.branch[mark.number], now.naming).clause, now) or name
+            return f"{cited}{name}: {content}"
+        return cited + (
+            _shown(event_sentence(now.branch[mark.number], now.naming).clause, now) or name
+        )
     arrow = item.arrow
     sender, receiver = map(now.naming.name, arrow.lanes)
     message = _shown(flight_words(arrow.flight, now.naming, sender=False), now)

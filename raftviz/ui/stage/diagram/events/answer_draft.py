@@ -7,21 +7,30 @@ instead of beginning later, because its first event is the root of the answer.
 
 from collections.abc import Iterator
 from functools import cache
-from itertools import islice, pairwise
-from typing import NamedTuple
+from itertools import pairwise
+from typing import Literal, NamedTuple
 
 import attrs
 
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_numbers
+from raftviz.ui.stage.diagram.events.comparison import broadcast_of
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft, is_routine
-from raftviz.ui.stage.diagram.events.faults import fault_words, faults_in, is_fault
+from raftviz.ui.stage.diagram.events.faults import faults_in, is_fault
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, MessageIndex, ended_flight
-from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, Diagram, EventMark, MessageArrow
+from raftviz.ui.stage.diagram.events.model import (
+    DOT,
+    NETWORK,
+    Diagram,
+    EventMark,
+    LaneSign,
+    MessageArrow,
+)
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
@@ -35,16 +44,21 @@ class _Detail(NamedTuple):
     """More marks between two anchors become a gap."""
     most_faults: int
     """More faults between two cited events become a part of a gap."""
-    has_sent_messages: bool = False
+    messages: Literal["all", "received", "last"]
+    """Whether cited events have all their messages or only the received ones, or only the last event has one."""
+    starts_with_logs: bool = True
 
 
 _DETAILS = (
-    _Detail(18, 12, has_sent_messages=True),
-    _Detail(8, 12, has_sent_messages=True),
-    _Detail(8, 12),
-    _Detail(2, 12),
-    _Detail(2, 3),
-    _Detail(2, 0),
+    _Detail(18, 12, "all"),
+    _Detail(8, 12, "all"),
+    _Detail(4, 12, "all"),
+    _Detail(4, 12, "received"),
+    _Detail(4, 12, "received", starts_with_logs=False),
+    _Detail(2, 12, "last", starts_with_logs=False),
+    _Detail(2, 3, "received", starts_with_logs=False),
+    _Detail(2, 0, "received", starts_with_logs=False),
+    _Detail(1, 0, "last", starts_with_logs=False),
 )
 
 
@@ -59,25 +73,29 @@ class AnswerDraft(DiagramDraft):
     def _read(self) -> None:
         scope = self.scope
         self._cited = {number for events in scope.cited for number in events}
-        received = {flight.id for number in self._cited for flight in self._way_to(number)}
-        origins = {self._decision(it) for number in self._cited for it in self._way_to(number)}
-        self.since = min(self._cited | origins, default=scope.end.count)
-        near = {at for first in self._cited for at in range(first, scope.end.count)[:_MOST_READ]}
-        self._messages = MessageIndex(scope, self.since, sorted(near | origins))
+        self._last = max(self._cited, default=0)
+        ways = [flight for number in self._cited for flight in self._way_to(number)]
+        senders = self._cited.union(map(self._decision, ways))
+        self.since = min(senders, default=scope.end.count)
+        near = {at for first in senders for at in range(first, scope.end.count)[:_MOST_READ]}
+        self._messages = MessageIndex(scope, self.since, sorted(near))
         self._mark_of = cache(self._read_mark)
-        self.arrows = [*self._cited_arrows(received)]
-        self._received = [arrow for arrow in self.arrows if arrow.flight.id in received]
-        borders = pairwise([*sorted({self.since, *self._cited}), scope.end.count])
+        self.arrows = [*self._cited_arrows({flight.id for flight in ways})]
+        borders = pairwise(sorted({self.since, *self._cited}))
         self._faults = [faults_in(scope.end, range(left + 1, right)) for left, right in borders]
-        self._starts = starting_marks(scope, self.since, self.arrows, self._maker.clients)
-        self.marks = self._marks_with(_DETAILS[0], self.arrows)
+        self.marks = self._marks_with(_DETAILS[0], self.arrows, self.since)
 
     def diagrams(self) -> Iterator[Diagram]:
         """Yield the diagram with less and less detail. Each has all cited events."""
         for detail in _DETAILS:
-            arrows = self.arrows if detail.has_sent_messages else self._received
-            marks = self._marks_with(detail, arrows)
-            yield Diagram(self.scope, self.since, self._starts, (*marks,), (*arrows,))
+            ends = self._cited if detail.messages == "received" else {self._last}
+            arrows = [it for it in self.arrows if detail.messages == "all" or it.end in ends]
+            since = min(self._cited.union(it.origin for it in arrows), default=self.since)
+            starts = starting_marks(self.scope, since, arrows, self._maker.clients)
+            if not detail.starts_with_logs:
+                starts = {lane: _without_log(mark) for lane, mark in starts.items()}
+            marks = self._marks_with(detail, arrows, since)
+            yield Diagram(self.scope, since, starts, (*marks,), (*arrows,))
 
     def _decision(self, flight: Flight) -> int:
         decision = decision_of(self.scope.end, flight)
@@ -92,37 +110,45 @@ class AnswerDraft(DiagramDraft):
                 yield from self._way_to(self._decision(flight))
 
     def _cited_arrows(self, received: set[int]) -> Iterator[MessageArrow]:
-        """Yield the ``received`` messages, and the news that cited events have sent before the last one."""
-        messages, last = self._messages, max(self._cited, default=0)
+        """Yield the ``received`` messages, the news that cited events send, and what cited results count."""
+        messages = self._messages
+        results = (at for at in self._cited if (mark := self._mark_of(at)) and mark.is_result)
+        counted_at = {broadcast_of(self.scope.end, at): at for at in sorted(results)}
         for request in messages.openers:
+            broadcast = self._decision(request)
             for flight in (request, *messages.responses(request)):
                 origin, message = self._decision(flight), flight.message
+                end = messages.endings.get(flight.id, NEVER)
                 is_heartbeat = isinstance(message, AppendEntriesRequest) and not message.entries
-                is_sent = origin in self._cited and messages.endings.get(flight.id, last) < last
+                is_news = origin in self._cited and end < self._last and not is_heartbeat
                 if (
-                    (flight.id in received or (is_sent and not is_heartbeat))
+                    (flight.id in received or is_news or end < counted_at.get(broadcast, 0))
                     and self._lanes >= {flight.source, flight.target}
                     and shows_message(flight, self.scope.end.secrecy)
                 ):
-                    yield messages.arrow(flight, origin, self._decision(request))
+                    yield messages.arrow(flight, origin, broadcast)
 
-    def _marks_with(self, detail: _Detail, arrows: list[MessageArrow]) -> list[EventMark]:
+    def _marks_with(
+        self, detail: _Detail, arrows: list[MessageArrow], since: int
+    ) -> list[EventMark]:
         anchors = self._cited.union(
             *(faults for faults in self._faults if len(faults) <= detail.most_faults),
             *((arrow.origin, arrow.end or arrow.origin) for arrow in arrows),
         )
+        anchors = {number for number in anchors if number >= since}
         marks = {mark.spot: mark for mark in map(self._mark_of, anchors) if mark}
-        for left, right in pairwise([self.since - 1, *sorted(anchors), self.scope.end.count]):
+        for left, right in pairwise([*sorted(anchors), self.scope.end.count]):
             marks |= {it.spot: it for it in self._between(range(left + 1, right), detail)}
         marks |= {it.spot: it for it in votes_among_rivals(self.scope, marks, arrows)}
         return [marks[spot] for spot in sorted(marks) if self._lanes]
 
     def _between(self, events: range, detail: _Detail) -> list[EventMark]:
-        if len(events) <= _MOST_READ:
-            marks = [*islice(filter(None, map(self._mark_of, events)), detail.most_marks + 1)]
-            if len(marks) <= detail.most_marks:
-                return marks
-        return [gap_mark(self.scope.end, events, fault_words(self.scope.end, events))]
+        if len(events) > _MOST_READ:
+            return [gap_mark(self.scope.end, events)]
+        marks = [*filter(None, map(self._mark_of, events))]
+        return (
+            marks if len(marks) <= detail.most_marks else [gap_mark(self.scope.end, events, marks)]
+        )
 
     def _read_mark(self, number: int) -> EventMark | None:
         """Return the mark of an event. Only cited events and faults have words."""
@@ -141,3 +167,10 @@ class AnswerDraft(DiagramDraft):
         else:
             return None
         return mark if mark.lane in (NETWORK, *self._lanes) else None
+
+
+def _without_log(start: EventMark) -> EventMark:
+    signs = tuple(sign for sign in start.signs if not sign.indexes)
+    return (
+        start if signs == start.signs else attrs.evolve(start, signs=(LaneSign("gap", "…"), *signs))
+    )

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import changes_of
+from raftviz.core.changes.detection import changes_of, kinds_of
 from raftviz.core.explain.wordings.change_words import (
     APPOINTED_LABEL,
     IGNORED_LABEL,
@@ -200,7 +200,9 @@ class MarkMaker:
         if kind is Kind.KNOWN_COMMIT:
             is_harm = any(harm.event == change.number for harm in scope.harms)
             responds = any(flight.target < 0 for flight in change.record.flights)
-            is_told = scope.is_in_decisive_move(change.number) or scope.cites(change.number)
+            is_told = scope.is_in_decisive_move(change.number)
+            if scope.cites(change.number):
+                is_told = kinds_of(change.record).isdisjoint(_MARKED - SAVES - {kind})
             return responds or is_told or (is_harm and change.record.has(why.FOLLOWER_COMMITS))
         if kind is Kind.REJECTION:
             request = ended_flight(change.record)

@@ -189,7 +189,7 @@ class Placement:
     def _improve_notes(self, placed: PlacedStation) -> None:
         """Move the notes of a mark near its middle, and above it, unless they would cover an arrow there."""
         mark, (x, y) = placed.station.mark, placed.box.at(0.5, 0.5)
-        if mark is None:
+        if mark is None or mark.covered:
             return
         for index, note in enumerate(mark.notes):
             room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))

@@ -60,8 +60,7 @@ def note_places(
     box, lane, out = placed.box, placed.station.spot[1], placed.out
     away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
     if placed.station.mark and placed.station.mark.covered:
-        for x in (out, box.x + half, box.x + box.w - half):
-            yield room.moved(x, max(ys.values()) + away)
+        yield from (room.moved(out, y + away) for y in ys.values())
         return
     if lane == NETWORK:
         for y in (min(ys.values()) - away, max(ys.values()) + away):
