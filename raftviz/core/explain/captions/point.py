@@ -89,6 +89,12 @@ class StagePoint:
         """The sentence."""
         return self.headline.phrase
 
+    @property
+    def event(self) -> int | None:
+        """The number of the event that the headline, its check, the outline, *History* and *Why?* are about."""
+        moment = self.explained
+        return explained_count(moment) - 1 if moment and moment.count else None
+
 
 def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoint:
     """Return the sentence about the last event before a moment."""

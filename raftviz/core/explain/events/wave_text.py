@@ -62,6 +62,12 @@ def short_wave_text(wave: Wave) -> Phrase:
     return Voice(wave.end.naming).tell(*clauses[:1], *others)
 
 
+def headline_events(wave: Wave) -> tuple[int, ...]:
+    """Return the events that the first sentence about a wave tells, in order. The last one is its subject."""
+    told = {change.number for clause in wave_clauses(wave)[:1] for change in clause.changes}
+    return tuple(sorted(told)) or wave.numbers[-1:]
+
+
 def wave_clauses(wave: Wave) -> list[Clause]:
     """Return the clauses about a wave, beginning with the most important one."""
     clauses = shared(clause for number in wave.numbers for clause in _of_event(number, wave))

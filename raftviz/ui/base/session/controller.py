@@ -188,6 +188,11 @@ class SessionController(SessionSelector):
         """The sentence below the stage, and the things that the stage marks for it."""
         return self._explained.point
 
+    @property
+    def subject_event(self) -> int | None:
+        """The number of the event that the headline tells. None if it tells a state or an author's text."""
+        return self.point.event
+
     def show_argument(self, argument: Argument | None) -> None:
         """Show two groups of servers with their sentences, until something else happens or is selected."""
         self._explained.show_argument(argument)
