@@ -17,7 +17,9 @@ class PanelId(StrEnum):
     SELECTION = "inspector"
     LESSON = "lessons"
     WHAT_HAPPENED = "what-happened"
+    WHY = "why"
     RULES = "rules"
+    DECIDING_RULE = "deciding-rule"
     ELECTION_TIMEOUTS = "election-timeouts"
     TRY_A_SETTING = "try-a-setting"
     FUTURES = "futures"
@@ -40,10 +42,11 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     PanelId.SELECTION: ("Selection", "Inspector"),
     PanelId.LESSON: ("Lesson",),
     "next-events": ("Next",),
-    "why": ("Why",),
+    PanelId.WHY: ("Why",),
     "branches": ("Branches",),
     PanelId.WHAT_HAPPENED: ("What happened",),
     PanelId.RULES: ("Rules",),
+    PanelId.DECIDING_RULE: ("Deciding rule",),
     "variants": ("Bugs", "Variants"),
     "counterexample-search": ("Counterexamples", "Find"),
     PanelId.ELECTION_TIMEOUTS: ("Election timeouts",),
@@ -72,7 +75,6 @@ PANEL_NAMES = frozenset(map(str, PANEL_TITLES)).union(
 
 MERGED_PANELS: dict[str, str] = {
     "moves": PanelId.HISTORY,
-    "why": PanelId.HISTORY,
     "branches": PanelId.HISTORY,
     "answers": PanelId.SELECTION,
     "decisions": PanelId.SELECTION,

@@ -136,7 +136,7 @@ Picked = (
 
 
 Subject = Picked | PickedEvent | PickedViolation | PickedField
-"""Anything that *History* can explain."""
+"""Anything that *Why?* can explain."""
 
 
 def server_of(picked: Picked | None) -> int | None:

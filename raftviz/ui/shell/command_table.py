@@ -10,9 +10,9 @@ from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.panels.cluster_settings import commands as cluster_settings
 from raftviz.ui.panels.compare import commands as compare
 from raftviz.ui.panels.history import branch_commands as branches
-from raftviz.ui.panels.history import why_commands as why
 from raftviz.ui.panels.rules import commands as rules
 from raftviz.ui.panels.selection import commands as selection
+from raftviz.ui.panels.why import commands as why
 from raftviz.ui.shell import undo_commands as edit
 from raftviz.ui.shell import view_commands as view
 from raftviz.ui.shell.command_search import ShortcutsDialog

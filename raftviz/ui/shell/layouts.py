@@ -32,6 +32,9 @@ if TYPE_CHECKING:
 # The lesson view is not needed at the start.
 # ruff: noqa: PLC0415
 
+_BESIDE_STAGE: dict[str, str] = {PanelId.RULES: PanelId.DECIDING_RULE, PanelId.WHY: PanelId.HISTORY}
+"""If a step names one of these pages, it gets a panel that leads there, and so keeps its stage."""
+
 
 class Layouts(QObject):
     """Tells the ``Arrangement`` what the window is used for, and shows what it decides.
@@ -133,10 +136,8 @@ class Layouts(QObject):
     def show_for_step(self, panels: tuple[str, ...]) -> None:
         """Show the panels that the current step of a lesson or the current slide names."""
         self._asked = panels
-        # For a step, “rules” means the rule that decided. The page with this id would cover the stage.
-        ids = (PanelId.HISTORY if panel == "rules" else panel_for(panel) for panel in panels)
+        ids = (_BESIDE_STAGE.get(panel) or panel_for(panel) for panel in panels)
         self._named = tuple(panel for panel in ids if panel in self._arrangement.places)
-        self._arrangement.names_rules = "rules" in panels
         self.follow()
         self._arrangement.forget()
 
@@ -246,7 +247,7 @@ class Layouts(QObject):
         window.places.show_cards(has_stage=self._has_stage, has_comparison=self._is_comparing)
         run, wide = self._shown_run, arrangement.wide
         has_run = self._has_stage and (run is None or run.lesson.has_cluster)
-        is_covered = wide is not None and arrangement.covers_stage(wide)
+        is_covered = wide is not None and wide != PanelId.WHY and arrangement.covers_stage(wide)
         window.toolbar.show_actions(has_cluster=(has_run or self._is_comparing) and not is_covered)
         self.fit()
         for id_, panel in window.panels.items():

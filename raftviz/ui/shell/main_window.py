@@ -270,22 +270,10 @@ class MainWindow(WindowParts):
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.NoContextMenu)
         self.setAcceptDrops(True)
 
-    def _ask_of_last(self, broken: bool) -> None:  # noqa: FBT001 - a slot
-        """Explain the last event. If ``broken`` is True, explain the property that this event violated."""
-        from raftviz.core.explain.events.outcomes import explained_count
-        from raftviz.core.session.selection import PickedEvent
-
-        if broken:
-            self.command_actions["contradiction"].trigger()
-        else:
-            count = explained_count(self.controller.explained_moment)
-            self.controller.pause()
-            self.context.show_in_panel(PanelId.HISTORY, PickedEvent(count - 1) if count else None)
-
     def _connect(self) -> None:
         from raftviz.core.session.selection import PickedMessage
         from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
-        from raftviz.ui.panels.history.why_commands import open_history
+        from raftviz.ui.panels.why.commands import explain_caption
         from raftviz.ui.shell.selection_opener import SelectionOpener
 
         controller = self.controller
@@ -299,8 +287,9 @@ class MainWindow(WindowParts):
         timeline.message_picked.connect(lambda flight: controller.select(PickedMessage(flight)))
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
-        self.caption.asked.connect(self._ask_of_last)
-        self.caption.steps_wanted.connect(lambda: open_history(self.context).follow_rules())
+        self.caption.asked.connect(lambda: explain_caption(self.context))
+        self.caption.steps_wanted.connect(controller.pause)
+        self.caption.steps_wanted.connect(lambda: self.context.show_panel(PanelId.DECIDING_RULE))
         self.caption.word_wanted.connect(
             lambda word: self.context.show_in_panel(PanelId.GLOSSARY, word)
         )

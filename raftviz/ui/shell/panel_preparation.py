@@ -21,6 +21,7 @@ _LESSON_MODULES = (
 """The modules that opening a lesson imports."""
 
 _MODULES = (
+    "raftviz.ui.panels.why.page",
     "numpy",
     "pyqtgraph",
     "raftviz.ui.panels.plots.panel",

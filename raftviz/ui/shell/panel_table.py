@@ -15,9 +15,7 @@ from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.widgets.panel import View
-from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.panels.rules.commands import open_rules
-from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.tools.futures.commands import open_futures
 
@@ -52,13 +50,21 @@ class PanelRow:
 def _history(context: AppContext) -> View:
     from raftviz.ui.panels.history.panel import HistoryView
 
-    view = HistoryView(context)
-    view.highlighted.connect(partial(context.get(Stage).set_highlighted, by="window"))
-    view.highlighted.connect(context.get(CompareController).light)
-    view.explanation.likelihood_wanted.connect(
-        lambda win: open_futures(context).ask_how_likely(win)
-    )
-    return view
+    return HistoryView(context)
+
+
+def _why(context: AppContext) -> View:
+    from raftviz.ui.panels.why.page import WhyPage
+
+    page = WhyPage(context)
+    page.likelihood_wanted.connect(lambda win: open_futures(context).ask_how_likely(win))
+    return page
+
+
+def _deciding_rule(context: AppContext) -> View:
+    from raftviz.ui.panels.why.deciding_rule import DecidingRuleView
+
+    return DecidingRuleView(context)
 
 
 def _selection(context: AppContext) -> View:
@@ -188,6 +194,8 @@ def _log_report(context: AppContext) -> View:
 PANELS = (
     PanelRow(PanelId.SELECTION, Place.SELECTION, _selection),
     PanelRow(PanelId.HISTORY, Place.HISTORY, _history, shows_run=True),
+    PanelRow(PanelId.DECIDING_RULE, Place.DECIDING_RULE, _deciding_rule, shows_run=True),
+    PanelRow(PanelId.WHY, Place.WHY, _why, shows_run=True),
     PanelRow(PanelId.LESSON, Place.LESSON, _lesson),
     PanelRow(PanelId.WHAT_HAPPENED, Place.LOG_REPORT, _log_report),
     PanelRow(PanelId.WRITE_RAFT, Place.WRITE_RAFT, _write_raft),

@@ -29,8 +29,8 @@ _MOST_WIDTH = 0.4
 _DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.4
 """The heights of the drawer, of *What if?*, and of the column's lower card, as fractions of the window."""
 
-_HISTORY = {Place.SELECTION: 0.26, Place.HISTORY: 0.56}
-"""The height of *History* below *Selection*, by the card that needs more room."""
+_LOW_HISTORY = 0.26
+"""The height of *History* while *Selection* needs more room."""
 
 
 class PlaceSizes:
@@ -54,8 +54,9 @@ class PlaceSizes:
         is_what_if = arrangement.places.get(arrangement.wide or "") is Place.WHAT_IF
         width, below_stage = self._column_width(), _WHAT_IF if is_what_if else _DRAWER
         below_top, reserved, margin = _LOWER_CARD, 0.0, GAP
-        if arrangement.roomy and arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]:
-            below_top = _HISTORY[arrangement.roomy]
+        is_usual_column = arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]
+        if is_usual_column and arrangement.is_selection_large:
+            below_top = _LOW_HISTORY
         if (run := self._lessons.run) is not None and self._lessons.active.view.is_focused:
             from raftviz.ui.shell.lesson_view import sizes  # noqa: PLC0415 - not needed at start
 
@@ -94,7 +95,8 @@ class PlaceSizes:
         if self._arrangement.situation.mode is WindowMode.PRESENTER:
             return (text.column_share if text else _PRESENTED_COLUMN) * window.width()
         places = {self._arrangement.places[panel] for panel in self._arrangement.column}
-        least, share, most = _COLUMN if places <= {Place.SELECTION, Place.HISTORY} else _WIDE_COLUMN
+        is_narrow = places <= {Place.SELECTION, Place.HISTORY, Place.DECIDING_RULE}
+        least, share, most = _COLUMN if is_narrow else _WIDE_COLUMN
         width = min(max(least, share * window.width()), most) * self.text_scale
         return min(width, _MOST_WIDTH * window.width())
 

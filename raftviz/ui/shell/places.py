@@ -93,6 +93,7 @@ class Places(QWidget):
             card.hide()
             self.cards[place] = card
         self.cards[Place.RULES].remove_frame()
+        self.cards[Place.WHY].has_header = False
 
     def add_footer(self, footer: QWidget) -> None:
         """Show a widget below all cards."""

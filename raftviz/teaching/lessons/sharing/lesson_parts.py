@@ -33,8 +33,8 @@ def parts_of_step(lesson: Lesson, number: int, *, hides_bug: bool) -> frozenset[
     is_shown = {
         PagePart.TIMELINE: Need("timeline") in step.needs,
         PagePart.CHRONICLE: PanelId.HISTORY in panels,
-        PagePart.REASONS: step_needs.uses_rules(lesson, step) or "why" in panels,
-        PagePart.VIOLATIONS: "why" in panels,
+        PagePart.REASONS: step_needs.uses_rules(lesson, step) or PanelId.WHY in panels,
+        PagePart.VIOLATIONS: PanelId.WHY in panels,
         PagePart.BUGS: "variants" in panels,
         PagePart.BUG_BADGE: step_needs.has_mentioned_bugs(lesson, number) or not hides_bug,
     }

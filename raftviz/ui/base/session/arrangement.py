@@ -22,17 +22,20 @@ class Place(Enum):
     LOG_REPORT = "What happened"
     SELECTION = "Selection"
     HISTORY = "History"
+    DECIDING_RULE = "Deciding rule"
+    WHY = "Why?"
     HELP = "Help"
     RULES = "Rules"
     WHAT_IF = "What if?"
     DRAWER = ""
 
 
-PAGES = (Place.HELP, Place.RULES, Place.WHAT_IF)
+PAGES = (Place.WHY, Place.HELP, Place.RULES, Place.WHAT_IF)
 FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING)
 """The panels that show runs of their own, and therefore replace the stage, the play bar and the side column."""
 _TOOLS = (Place.WRITE_RAFT, Place.LOG_REPORT)
 """The places that take the side column, unless a lesson has it."""
+_BELOW_SELECTION = (Place.HISTORY, Place.DECIDING_RULE)
 
 
 class WindowMode(Enum):
@@ -56,7 +59,7 @@ class WindowFacts:
     keeps_stage_size: bool = False
     """Whether a named panel of the drawer appears below the text, so that the stage keeps its size."""
     is_slide: bool = False
-    """Whether a class watches a slide. Only its author can cover its picture with a page."""
+    """Whether a class watches a slide. Only its author and *Why?* can cover its picture with a page."""
 
 
 class Arrangement(QObject):
@@ -69,11 +72,9 @@ class Arrangement(QObject):
     answer_shown = Signal(object)
     """Emitted with the session that shows an answer of the search. A lesson is hidden meanwhile."""
     room_changed = Signal()
-    """Emitted when ``roomy`` changes."""
-    roomy: Place | None = None
-    """*Selection* or *History*, if it needs more than its usual share of the side column."""
-    names_rules = False
-    """Whether the current step or slide asks for the rule that decided, which *History* then shows."""
+    """Emitted when ``is_selection_large`` changes."""
+    is_selection_large = False
+    """Whether *Selection* needs more than its usual share of the side column."""
     is_stray_key = False
     """Whether the window handles a key that a teacher can press by mistake."""
 
@@ -95,19 +96,17 @@ class Arrangement(QObject):
         """The ids of the panels in the side column, from top to bottom. Only a text stays beside a full page."""
         wanted = [panel for panel in self._wanted() if not self._is_wide(panel)]
         others = [panel for panel in wanted if panel != "lessons"]
-        if self.wide in FULL_PAGES and not self.situation.has_text:
+        if self.wide in (*FULL_PAGES, PanelId.WHY) and not self.situation.has_text:
             return []
         if self.situation.has_text or others != wanted:
             return ["lessons", *others[-1:]]
         tools = self._at(_TOOLS, wanted)
         if tools or self.situation.mode is not WindowMode.EXPLORE:
             return tools[-1:] + [panel for panel in wanted if panel not in tools][-1:]
-        if self._is_deciding and not self._at([Place.HISTORY], wanted):
-            return self._at([Place.SELECTION], self.places)
-        return [
-            (self._at([place], wanted) or self._at([place], self.places))[0]
-            for place in (Place.SELECTION, Place.HISTORY)
-        ]
+        lower = self._at(_BELOW_SELECTION, wanted)[-1:]
+        if not (lower or self._is_deciding):
+            lower = [PanelId.HISTORY]
+        return [PanelId.SELECTION, *lower]
 
     @property
     def wide(self) -> str | None:
@@ -121,7 +120,7 @@ class Arrangement(QObject):
 
     def needs_no_run(self, panel: str) -> bool:
         """Return whether a panel is a page that makes sense without the open run."""
-        return self.places.get(panel) in PAGES and panel != PanelId.FUTURES
+        return self.places.get(panel) in PAGES and panel not in (PanelId.FUTURES, PanelId.WHY)
 
     @property
     def shown(self) -> list[str]:
@@ -133,15 +132,20 @@ class Arrangement(QObject):
         """The id of the panel that the user has opened in the drawer while exploring, or an empty text."""
         return "".join(self._at([Place.DRAWER], self._opened[WindowMode.EXPLORE]))
 
-    def give_room(self, place: Place | None) -> None:
-        """Enlarge *Selection* or *History* at the cost of the other. None restores the usual shares."""
-        if place is not self.roomy:
-            self.roomy = place
+    def enlarge_selection(self, *, is_large: bool) -> None:
+        """Enlarge *Selection* at the cost of *History*, or restore the usual shares."""
+        if is_large != self.is_selection_large:
+            self.is_selection_large = is_large
             self.room_changed.emit()
+
+    def is_requested(self, panel: str) -> bool:
+        """Return whether the user has opened a panel, even if another one covers it."""
+        return panel in self._requests
 
     def covers_stage(self, panel: str) -> bool:
         """Return whether a panel replaces the stage. Other wide panels share its room."""
-        return panel in FULL_PAGES or (self.places[panel] is Place.HELP and self._is_wide(panel))
+        is_help = self.places[panel] is Place.HELP and self._is_wide(panel)
+        return is_help or panel in (*FULL_PAGES, PanelId.WHY)
 
     def is_closable(self, panel: str) -> bool:
         """Return whether the user can close a visible panel."""
@@ -184,19 +188,26 @@ class Arrangement(QObject):
         place = self.places[panel]
         if panel in self.shown and not self.is_closable(panel):
             return
-        if self.situation.is_slide and self.covers_stage(panel):
+        if self.situation.is_slide and self.covers_stage(panel) and place is not Place.WHY:
             self.page_refused.emit(panel)
             return
-        if self.situation.is_slide and self.is_stray_key and panel not in self.situation.named:
+        if self.situation.is_slide and self.is_stray_key and not self._is_invited(panel):
             return
         replaced = [place]
+        if place not in PAGES and not self.situation.has_text:
+            replaced.append(Place.WHY)  # It would hide the side column.
         if place is Place.DRAWER:
             replaced += PAGES
         elif place in _TOOLS:
-            replaced += (Place.LESSON, *_TOOLS, Place.SELECTION, Place.HISTORY)
+            replaced += (Place.LESSON, *_TOOLS, Place.SELECTION, *_BELOW_SELECTION)
         self._withdraw(replaced)
         self._requests.append(panel)
         self.changed.emit()
+
+    def _is_invited(self, panel: str) -> bool:
+        """Return whether the slide names a panel. One that shows the history or the rule also invites *Why?*."""
+        named = self.situation.named
+        return panel in named or (panel == PanelId.WHY and bool(self._at(_BELOW_SELECTION, named)))
 
     def close(self, panel: str) -> None:
         """Close a panel, if the user can close it."""
@@ -250,7 +261,7 @@ class Arrangement(QObject):
         """Give the whole side column to *Selection* while it shows a decision, or take it back."""
         if is_deciding != self._is_deciding:
             self._is_deciding = is_deciding
-            self._withdraw([Place.HISTORY])
+            self._withdraw([*_BELOW_SELECTION, Place.WHY])
             self.changed.emit()
 
     def _withdraw(self, places: Collection[Place]) -> None:

@@ -36,6 +36,8 @@ class Card(QFrame):
         self.panel = next(iter(panels))
         """The id of the panel that the card shows."""
         self.column = column_layout(self, margins=margin, spacing=0)
+        self.has_header = True
+        """False if the panel has its own title and its own close button."""
         self.header = QWidget(self)
         self.title = text_label(title, bold=True, wraps=False)
         self.tabs = QTabBar(self.header)
@@ -61,11 +63,12 @@ class Card(QFrame):
         """Show the panel with this id. Only a card that the user can close has a header."""
         self.panel = panel
         self.tabs.setCurrentIndex([*self._panels].index(panel))
-        self.header.setVisible(is_closable and self.property("card") == "true")
+        self.header.setVisible(is_closable and self.has_header)
         self._show_contents()
 
     def remove_frame(self) -> None:
         """Show neither a frame nor a header, because the panel has its own cards and its own close button."""
+        self.has_header = False
         self.setProperty("card", "false")
         self.column.setContentsMargins(0, 0, 0, 0)
 

@@ -53,9 +53,6 @@ class View(QWidget):
     def look_at(self, thing: object) -> None:
         """Show details about ``thing``, such as a rule or an event. By default, do nothing."""
 
-    def follow_rules(self) -> None:
-        """Explain the rule of each decision to which the user steps. By default, do nothing."""
-
     def show_seen(self, *, seen: bool) -> None:
         """React when the panel is shown or hidden.
 

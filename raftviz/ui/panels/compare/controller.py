@@ -8,7 +8,6 @@ from PySide6.QtWidgets import QFileDialog, QStackedWidget
 
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.branch_tree import nearest_branches
-from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
 from raftviz.files.scenario_files import UnreadableError, read_scenario
@@ -235,13 +234,6 @@ class CompareController(QObject):
         beside = self._comparing.beside
         if beside is not None and self.view is not None:
             self.view.show_selection(beside, self._controller.selected)
-
-    def light(self, things: frozenset[Picked]) -> None:
-        """Highlight these objects in the selected branch."""
-        beside = self._comparing.beside
-        if beside is not None and self.view is not None:
-            for kind, pane in self.view.panes.items():
-                pane.stage.set_highlighted(things if kind is beside.focus else frozenset())
 
     def _read_on(self) -> None:
         beside = self._comparing.beside

@@ -1,1 +1,1 @@
-"""The panel *History*: what has happened and why, with forks and bookmarks."""
+"""The panel *History*: what has happened, with forks and bookmarks."""

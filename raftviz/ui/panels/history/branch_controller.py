@@ -312,7 +312,7 @@ class BranchController(QObject):
             asked = target.subject
             if asked is not None:
                 yield self._action(
-                    "explain", "Why?", lambda: self._context.show_in_panel(PanelId.HISTORY, asked)
+                    "explain", "Why?", lambda: self._context.show_in_panel(PanelId.WHY, asked)
                 )
             yield from self.instant_actions(self._way_to(target))
 

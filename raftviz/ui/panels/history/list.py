@@ -20,7 +20,6 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.rows import Kind, Row
 
 _Index = QModelIndex | QPersistentModelIndex
@@ -29,15 +28,10 @@ _WRAPPED = Qt.TextFlag.TextWordWrap
 _BAR, _GAP, _PADDING = 3, 8, 3
 """In pixels: the width of a term's bar, the space between columns or terms, and above and below a text."""
 
-_INSIDE = frozenset(
-    {Kind.WAVE_EVENT, Kind.REASON, Kind.HEADING, Kind.CAUSE, Kind.EFFECT, Kind.MORE}
-)
-"""The rows of an open explanation."""
-
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _DELETE = (Qt.Key.Key_Delete, Qt.Key.Key_Backspace)
 
-_DIAGRAM_LEFT = _BAR + 3
+_WHY = "Why?"
 _SMALL = 0.9
 _CACHED_ROWS = 4_096
 
@@ -52,30 +46,21 @@ class _RowStyle(NamedTuple):
     dpi: int
 
 
-def _row_parts(row: Row, top: int, style: _RowStyle, reason_height: int = 0) -> _Parts:
+def _row_parts(row: Row, top: int, style: _RowStyle) -> _Parts:
     metrics = QFontMetrics(style.font, style.device)
     small = QFontMetrics(changed_font(style.font, _SMALL), style.device)
-    is_inside, height = row.kind in _INSIDE, metrics.height()
-    left = _BAR + _GAP + (3 if is_inside else small.horizontalAdvance("0" * style.digits) + _GAP)
-    width = height * 3 // 4 if row.is_line else _PADDING
-    arrow = QRect(style.width - width - 2, top, width, height)
+    height = metrics.height()
+    left = _BAR + _GAP + small.horizontalAdvance("0" * style.digits) + _GAP
+    width = small.horizontalAdvance(_WHY) + 2 * _PADDING if row.is_line else _PADDING
+    why = QRect(style.width - width - 2, top, width, height)
     width = small.horizontalAdvance(row.link) + _GAP if row.link else 0
-    link = QRect(arrow.left() - width, top, width, height)
+    link = QRect(why.left() - width, top, width, height)
     room = QRect(left, top, max(1, link.left() - left), 10_000)
     text, note = QRect(room), QRect(room)
-    if row.kind is Kind.REASON:
-        text.setHeight(reason_height)
-    else:
-        text.setHeight(metrics.boundingRect(room, _WRAPPED, row.text).height())
+    text.setHeight(metrics.boundingRect(room, _WRAPPED, row.text).height())
     note.moveTop(text.bottom() + 1)
     note.setHeight(small.boundingRect(room, _WRAPPED, row.note).height() if row.note else 0)
-    return text, note, link, arrow
-
-
-def first_whole_line(text: QRect, line_height: int, edge: int) -> int:
-    """Return the top of a text's first line that the upper edge of the list does not cut, or else this edge."""
-    is_cut = text.top() < edge <= text.bottom()
-    return edge + (text.top() - edge) % line_height if is_cut else edge
+    return text, note, link, why
 
 
 class _RowDelegate(QStyledItemDelegate):
@@ -94,7 +79,7 @@ class _RowDelegate(QStyledItemDelegate):
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: _Index) -> None:
         view, at = self._view, index.row()
         row, theme = view.rows[at], view.theme
-        text, note, link, arrow = view.parts(at)
+        text, note, link, why = view.parts(at)
         whole = QRect(0, 0, view.viewport().width(), option.rect.height())
         whole.setTop(text.top() - _PADDING)
         is_pointed = bool(option.state & QStyle.StateFlag.State_MouseOver)
@@ -105,46 +90,33 @@ class _RowDelegate(QStyledItemDelegate):
         bar = theme.term(row.term).line if row.term else theme.faint
         painter.fillRect(QRect(0, whole.top(), _BAR, whole.height()), QColor(bar))
         box = whole.adjusted(_BAR + 3, 0, -1, 0)
-        if row.kind is Kind.REASON:
-            box.setTop(box.top() + view.fit_diagram())
-        if row.kind in _INSIDE:
-            painter.fillRect(box, QColor(theme.raised))
         painter.setPen(QColor(theme.accent) if has_focus else Qt.PenStyle.NoPen)
-        if at == view.present_row or (is_pointed and row.kind in _INSIDE and row.target):
+        if at == view.present_row:
             painter.setBrush(QColor(theme.accent_soft))
         elif is_pointed:
             painter.setBrush(QColor(theme.raised))
         painter.drawRoundedRect(box.adjusted(0, 1, 0, -1), 6, 6)
-        if (edge := -option.rect.top()) > 0:
-            for words, font in ((text, view.font()), (note, view.small_font)):
-                edge = first_whole_line(words, QFontMetrics(font, view).lineSpacing(), edge)
-            painter.setClipRect(0, edge, whole.width(), option.rect.height())
         painter.setFont(view.font())
         painter.setPen(QColor(self._color(row, at)))
-        painter.drawText(text, _WRAPPED, "" if row.kind is Kind.REASON else row.text)
+        painter.drawText(text, _WRAPPED, row.text)
         painter.setFont(view.small_font)
         painter.setPen(QColor(theme.broken if row.is_violation else theme.muted))
         if row.note:
             painter.drawText(note, _WRAPPED, row.note)
         right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
-        painter.drawText(
-            QRect(0, text.top(), text.left() - _GAP, arrow.height()), right, row.margin
-        )
+        painter.drawText(QRect(0, text.top(), text.left() - _GAP, why.height()), right, row.margin)
         painter.setPen(QColor(theme.accent))
         if row.link:
             painter.drawText(link, right, row.link)
-        if row.is_line and (is_pointed or has_focus or at in (view.present_row, view.open_row)):
-            painter.setFont(view.font())
-            painter.drawText(
-                arrow, Qt.AlignmentFlag.AlignCenter, "▾" if at == view.open_row else "▸"
-            )
+        if row.is_line and (is_pointed or has_focus or at == view.present_row):
+            painter.drawText(why, Qt.AlignmentFlag.AlignCenter, _WHY)
         painter.restore()
 
     def _color(self, row: Row, at: int) -> str:
         theme = self._view.theme
-        if row.kind in (Kind.FORK, Kind.EARLIER, Kind.MORE):
+        if row.kind in (Kind.FORK, Kind.EARLIER):
             return theme.accent
-        if row.kind is Kind.HEADING or (row.is_line and at > self._view.last_past_row):
+        if row.is_line and at > self._view.last_past_row:
             return theme.muted
         return theme.broken if row.is_violation and row.kind is not Kind.MOVE else theme.text
 
@@ -157,30 +129,21 @@ class HistoryList(QListWidget):
 
     chosen = Signal(object)
     link_chosen = Signal(object)
-    toggled = Signal(object)
+    why_wanted = Signal(object)
     edit_wanted = Signal(object)
     delete_wanted = Signal(object)
 
-    def __init__(self, explanation: Explanation) -> None:
+    def __init__(self) -> None:
         super().__init__()
         self.rows: list[Row] = []
         self.present_row = self.last_past_row = -1
-        self.open_row = -1
-        """The line that the explanation belongs to, or -1."""
         self.theme = LIGHT
-        self._reason_row = -1
         self._digits = 0
         self._row_parts = lru_cache(_CACHED_ROWS)(_row_parts)
-        self._explanation = explanation
-        for widget in (explanation.diagram, explanation):
-            widget.setParent(self.viewport())
-            widget.hide()
-        explanation.diagram.height_changed.connect(self.scheduleDelayedItemsLayout)
-        explanation.changed.connect(self.scheduleDelayedItemsLayout)
         self.setAccessibleName("History")
         self.setAccessibleDescription(
             native_keys(
-                "Press Enter to go to a line, and again to open it. Shift+Enter unfolds or compares."
+                "Press Enter to go to a line, and again to ask why it happened. Shift+Enter unfolds or compares."
             )
         )
         self.setStyleSheet("QListView { border: none; outline: none; }")
@@ -188,7 +151,7 @@ class HistoryList(QListWidget):
         self.setResizeMode(QListWidget.ResizeMode.Adjust)
         self.setWordWrap(True)
         self.setAutoScroll(False)
-        self.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
+        self.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerItem)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setMouseTracking(True)
         self.viewport().setCursor(Qt.CursorShape.PointingHandCursor)
@@ -204,28 +167,18 @@ class HistoryList(QListWidget):
         return self.rows[self.currentRow()] if self.currentRow() >= 0 else None
 
     def parts(self, at: int) -> _Parts:
-        """Return the rectangles of the text, the note, the link and the arrow within a row.
+        """Return the rectangles of the text, the note, the link and “Why?” within a row.
 
         They are cached, because Qt asks for all heights after each new row. Do not change them.
         """
         row = self.rows[at]
-        has_no_line = row.kind is Kind.REASON and self.open_row < 0
-        top = _PADDING + (_GAP if at and (has_no_line or row.term != self.rows[at - 1].term) else 0)
+        top = _PADDING + (_GAP if at and row.term != self.rows[at - 1].term else 0)
         style = _RowStyle(
             self.viewport().width(), self._digits, self.font(), self, self.logicalDpiY()
         )
-        parts = self._row_parts(row, top, style)
-        if row.kind is Kind.REASON:
-            height = self._explanation.label.heightForWidth(parts[0].width())
-            return _row_parts(row, top, style, self.fit_diagram() + height)
-        return parts
+        return self._row_parts(row, top, style)
 
-    def fit_diagram(self) -> int:
-        """Return the height of the diagram. It decides whether the list scrolls, so it must not depend on this."""
-        room = self.maximumViewportSize().width() - self.verticalScrollBar().sizeHint().width()
-        return self._explanation.diagram.fit(room - _DIAGRAM_LEFT - 1)
-
-    def show_rows(self, rows: list[Row], count: int, told: int, open_row: int) -> None:
+    def show_rows(self, rows: list[Row], count: int, told: int) -> None:
         """Show these rows after ``count`` events, and mark the last line among the first ``told`` events."""
         past = [at for at, row in enumerate(rows) if row.is_line and row.number < max(count, told)]
         present = next((at for at in reversed(past) if rows[at].number < told), -1)
@@ -240,34 +193,24 @@ class HistoryList(QListWidget):
         follows = present >= 0 and rows[present].number != was_present
         if follows and present == self.present_row and rows[present].kind is not Kind.NEWS:
             follows = self.visualItemRect(self.item(present)).intersects(self.viewport().rect())
-        reason = next((at for at, row in enumerate(rows) if row.kind is Kind.REASON), -1)
-        is_opened = reason >= 0 and (self._reason_row < 0 or old[self._reason_row] != rows[reason])
         while self.count() > len(rows):
             self.takeItem(self.count() - 1)
         self.rows, self.present_row = rows, present
-        self.open_row, self._reason_row = open_row, reason
         if rows != old:
             self._name_items(old)
-        self._explanation.setVisible(reason >= 0)
-        self.fit_diagram()
         self.viewport().update()
-        if is_opened:
-            self._scroll_to_explanation()
-        elif follows:
+        if follows:
             self.setCurrentRow(present)
-            self.scrollToItem(self.item(present))
+            self._scroll_to(present)
         elif current in rows:
             self.setCurrentRow(rows.index(current))
 
-    def _scroll_to_explanation(self) -> None:
-        """Show the open line at the top, unless the events of its wave would hide the explanation."""
-        reason = self._reason_row
-        self.setCurrentRow(reason)
-        top = self.item(self.open_row if self.open_row >= 0 else reason)
-        self.scrollToItem(top, QListWidget.ScrollHint.PositionAtTop)
-        is_hidden = self.visualItemRect(self.item(reason)).center().y() > self.viewport().height()
-        if is_hidden and self.rows[reason - 1].kind is Kind.WAVE_EVENT:
-            self.scrollToItem(self.item(reason), QListWidget.ScrollHint.PositionAtCenter)
+    def _scroll_to(self, at: int) -> None:
+        """Show a row. The list begins with a whole row, unless this one is too high to be read that way."""
+        modes = QListWidget.ScrollMode
+        is_too_high = self.isVisible() and self.sizeHintForRow(at) > self.viewport().height()
+        self.setVerticalScrollMode(modes.ScrollPerPixel if is_too_high else modes.ScrollPerItem)
+        self.scrollToItem(self.item(at))
 
     def _name_items(self, old: list[Row]) -> None:
         """Give each row an item with its text for screen readers."""
@@ -280,33 +223,16 @@ class HistoryList(QListWidget):
         self.scheduleDelayedItemsLayout()
 
     @guarded
-    def scrollContentsBy(self, dx: int, dy: int) -> None:
-        """Paint the rows again, because another line is now cut at the top."""
-        super().scrollContentsBy(dx, dy)
-        self.viewport().update()
-
-    @guarded
-    def updateGeometries(self) -> None:
-        """Put the explanation on its row. From there, it scrolls with the rows."""
-        super().updateGeometries()
-        at = self._reason_row
-        if 0 <= at < self.count():
-            corner = self.visualItemRect(self.item(at)).topLeft()
-            room, diagram = self.parts(at)[0].translated(corner), self._explanation.diagram
-            diagram.move(_DIAGRAM_LEFT, room.top() - _PADDING)
-            self._explanation.setGeometry(room.adjusted(0, diagram.height(), 0, 0))
-
-    @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Report a click on a row, on its link or on its arrow."""
+        """Report a click on a row, on its link or on “Why?”."""
         super().mouseReleaseEvent(event)
         place = event.position().toPoint()
         at = self.indexAt(place).row()
         if at < 0 or at != self.currentRow() or event.button() is not Qt.MouseButton.LeftButton:
             return
-        row, (_, _, link, arrow) = self.rows[at], self.parts(at)
-        if row.is_line and place.x() >= arrow.left():
-            self.toggled.emit(row)
+        row, (_, _, link, why) = self.rows[at], self.parts(at)
+        if row.is_line and place.x() >= why.left():
+            self.why_wanted.emit(row)
         elif row.link and place.x() >= link.left():
             self.link_chosen.emit(row)
         else:
@@ -333,8 +259,8 @@ class HistoryList(QListWidget):
         else:
             super().keyPressEvent(event)
             if self.current is not None and self.current is not row:
-                self.scrollToItem(self.currentItem())
-                is_other = self.currentRow() != self.present_row and self._reason_row < 0
+                self._scroll_to(self.currentRow())
+                is_other = self.currentRow() != self.present_row
                 if self.current.kind is Kind.MOVE and is_other:
                     self.chosen.emit(self.current)
 

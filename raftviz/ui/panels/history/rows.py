@@ -8,16 +8,13 @@ import attrs
 
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.captions.point import StagePoint
-from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.history.branch_titles import action_words, branch_title
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.wordings.action_text import act_sentence
-from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
-from raftviz.core.session.waves import Wave, only_saves
+from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
@@ -32,12 +29,6 @@ class Kind(Enum):
     EARLIER = auto()
     BOOKMARK = auto()  # the bookmark
     FORK = auto()  # the other branch
-    WAVE_EVENT = auto()  # the event to explain
-    REASON = auto()
-    HEADING = auto()
-    CAUSE = auto()  # what to explain next
-    EFFECT = auto()  # what to explain next
-    MORE = auto()  # the heading of the list that has more rows
 
 
 @attrs.frozen
@@ -57,7 +48,7 @@ class Row:
 
     @property
     def is_line(self) -> bool:
-        """Whether the row tells what has happened, so that it can be opened."""
+        """Whether the row tells what has happened, so that *Why?* can explain it."""
         return self.kind in (Kind.EVENT, Kind.MOVE, Kind.NEWS)
 
 
@@ -175,19 +166,6 @@ def with_omitted(rows: list[Row], number: int, sentences: list[str]) -> list[Row
     return [*rows[:at], attrs.evolve(row, note=note.strip()), *rows[at + 1 :]]
 
 
-def wave_rows(wave: Wave, term: int) -> list[Row]:
-    """Return a row for each event of a wave, if it has several. A disk write belongs to its cause."""
-    rows = []
-    for number in wave.numbers:
-        moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
-        if not (only_saves(record) and record.cause in wave.numbers):
-            text = shown_text(event_headline(moment).phrase.items[0], moment)
-            rows.append(
-                Row(Kind.WAVE_EVENT, text, number, PickedEvent(number), link="Why?", term=term)
-            )
-    return rows if rows[1:] else []
-
-
 def _event_row(line: ChronicleLine, time: str) -> Row:
     return Row(
         Kind.EVENT,
@@ -212,7 +190,7 @@ def line_of(rows: list[Row], number: int, wave: Wave | None) -> int:
 
 
 def explained_event(row: Row) -> int:
-    """Return the event to whose explanation a row opens, or -1 if the row does not open."""
+    """Return the event that *Why?* explains for a line, or -1 for another row."""
     if row.kind is Kind.MOVE and isinstance(row.target, int):
         return row.target
     return row.number if row.is_line else -1

@@ -95,7 +95,8 @@ def _go_to_use(context: AppContext, *, back: bool) -> None:
 
     found: list[int] = []
     context.arrangement.uncover_stage()
-    context.open_panel(PanelId.HISTORY).follow_rules()
+    controller.pause()
+    context.show_panel(PanelId.DECIDING_RULE)
     context.run_task("Searching for the rule…", search(), done=go)
 
 

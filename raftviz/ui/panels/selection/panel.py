@@ -51,7 +51,7 @@ class SelectionView(View):
         self._pages.addWidget(self.page)
         self._pages.addWidget(self._cover)
         self.setFocusProxy(self.page)
-        self.page.field_asked.connect(lambda field: context.show_in_panel(PanelId.HISTORY, field))
+        self.page.field_asked.connect(lambda field: context.show_in_panel(PanelId.WHY, field))
         self.page.word_wanted.connect(self.word_wanted)
         self._is_seen = False
         self._controller.selection_changed.connect(self._refresh)

@@ -42,9 +42,8 @@ def _sources(context: AppContext, plans: ClassPlans) -> dict[str, Callable[[], D
         controller.finish_move()
     # The history and the selection are nearly always open, and need too much room on a projector.
     shown = context.arrangement.shown
-    visible = [
-        panel for panel in shown if panel not in ("lessons", PanelId.HISTORY, PanelId.SELECTION)
-    ]
+    omitted = PanelId.LESSON, PanelId.HISTORY, PanelId.SELECTION, PanelId.WHY
+    visible = [panel for panel in shown if panel not in omitted]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     settings["show"] = ", ".join(sorted(session.spoilers.secrecy.shown_details - USUAL_DETAILS))
     if show and show.shown:

@@ -4,7 +4,7 @@ from raftviz.core.explain.findings.committed_entries import commits_at, is_shown
 from raftviz.core.explain.findings.vote_states import vote_title, votes_for
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedViolation, PickedVote
+from raftviz.core.session.selection import PickedCommit, PickedEntry, PickedVote
 from raftviz.core.sim.history import State
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.server import Leader
@@ -12,75 +12,57 @@ from raftviz.raft.state_machine import command_words
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Can, WindowCommand, requires
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.panels.history.panel import HistoryView
+from raftviz.ui.panels.why.subjects import caption_subject, last_violation
 
 
-def open_history(context: AppContext) -> HistoryView:
-    """Show *History*, and return its widget."""
-    return context.open_panel(PanelId.HISTORY, HistoryView)
+def explain_caption(context: AppContext) -> None:
+    """Open *Why?* for the sentence below the stage."""
+    context.show_in_panel(PanelId.WHY, caption_subject(context.controller))
 
 
 def _ask(context: AppContext) -> None:
-    """Explain the selected item. If nothing is selected, explain the last event."""
+    """Explain the selected item, or else the sentence below the stage."""
     controller = context.controller
-    explained = controller.explained_moment
-    controller.pause()
     if controller.selected is None:
-        subject = subject_at(explained, None)
+        explain_caption(context)
     else:
+        controller.pause()
         subject = subject_at(controller.session.moment, controller.selected_or_important)
-    context.show_in_panel(PanelId.HISTORY, subject)
+        context.show_in_panel(PanelId.WHY, subject)
 
 
-def _follow(context: AppContext, *, is_effect: bool) -> None:
-    """Explain a cause or an effect of the open explanation, or else of the selected item."""
-    if not _history_position(context)[0]:
+def _ask_about_cause(context: AppContext) -> None:
+    if not context.is_panel_shown(PanelId.WHY):
         _ask(context)
-    open_history(context).follow(is_effect=is_effect)
+    context.panels[PanelId.WHY].view.ask_about_cause()
 
 
-def _last_violation(context: AppContext) -> PickedViolation | None:
-    """Return the violation that the caption tells, or else the last one before the displayed time."""
-    session = context.controller.session
-    violations = session.violations
-    if not violations:
-        return None
-    told = context.controller.point.headline.violation
-    wanted = told if told in violations else violations[-1]
-    found = enumerate(session.checker.violations)
-    return PickedViolation(next(place for place, violation in found if violation == wanted))
-
-
-def _show_contradiction(context: AppContext) -> None:
-    violation = _last_violation(context)
-    if violation is not None:
-        context.controller.pause()
-        open_history(context).look_at(violation)
-
-
-def _history_position(context: AppContext) -> tuple[int, int]:
-    """Return the number of the open explanation, and the number of explanations in the history."""
-    view = context.panels[PanelId.HISTORY].view
-    walk = view and view.explanation.walk
-    return (walk.place, len(walk.steps)) if walk is not None else (0, 0)
+@requires("The page “Why?” is not open.")
+def _is_open(context: AppContext) -> bool:
+    return context.is_panel_shown(PanelId.WHY)
 
 
 def _can_go(step: int) -> Can:
-    hint = f"There is no {'previous' if step < 0 else 'next'} explanation."
-    return requires(hint)(lambda c: 0 <= _history_position(c)[0] + step <= _history_position(c)[1])
+    @requires(f"There is no {'previous' if step < 0 else 'next'} question.")
+    def can_turn(context: AppContext) -> bool:
+        page = context.panels[PanelId.WHY].view
+        return page is not None and context.is_panel_shown(PanelId.WHY) and page.can_turn(step)
+
+    return can_turn
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "why", "Why?", "Why", ("Q",),
-        "Explain what happened to the selected server, message, log entry or vote, and show the "
-        "causes and effects. If nothing is selected, explain the last event.",
+        "Explain what happened to the selected server, client, message, log entry or vote. If nothing "
+        "is selected, explain the sentence below the picture.",
         _ask,
     ),
     WindowCommand(
         "contradiction", "Explain the violation", "Why", ("Shift+Q",),
         "Show the two events that together violate a property of Raft.",
-        _show_contradiction, requires("No property of Raft is violated.")(lambda c: bool(c.controller.session.violations)),
+        lambda c: c.show_in_panel(PanelId.WHY, last_violation(c.controller)),
+        requires("No property of Raft is violated.")(lambda c: bool(c.controller.session.violations)),
         formerly=("Show the contradiction",),
     ),
     WindowCommand(
@@ -106,30 +88,23 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "why-up", "Explain a cause", "Why", ("Alt+Up",),
-        "Show the explanation of the cause that is selected in History. If no cause is selected, "
-        "use the first cause.",
-        lambda c: _follow(c, is_effect=False), formerly=("Walk to what led to it",),
-    ),
-    WindowCommand(
-        "why-down", "Explain an effect", "Why", ("Alt+Down",),
-        "Show the explanation of the effect that is selected in History. If no effect is selected, "
-        "use the first effect.",
-        lambda c: _follow(c, is_effect=True), formerly=("Walk to what it caused",),
+        "On the page “Why?”, ask about the sentence that has the focus, or else about the first sentence.",
+        _ask_about_cause, formerly=("Walk to what led to it",),
     ),
     WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
-        "Go back to the previous explanation in History.",
-        lambda c: open_history(c).explanation.turn(-1), _can_go(-1), formerly=("Back on the walk",),
+        "Go back to the previous question on the page “Why?”.",
+        lambda c: c.panels[PanelId.WHY].view.turn(-1), _can_go(-1), formerly=("Back on the walk",),
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
-        "Go to the explanation that History showed before you went back.",
-        lambda c: open_history(c).explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
+        "Go to the question that the page “Why?” showed before you went back.",
+        lambda c: c.panels[PanelId.WHY].view.turn(1), _can_go(1), formerly=("Forward on the walk",),
     ),
     WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
-        "Go to the time of the event that History explains.", lambda c: open_history(c).explanation.go_there(),
-        formerly=("Go there in time",),
+        "Go to the time of the event that the page “Why?” explains.",
+        lambda c: c.panels[PanelId.WHY].view.go_to_event(), _is_open, formerly=("Go there in time",),
     ),
 )  # fmt: skip
 

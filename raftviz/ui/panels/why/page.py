@@ -1,0 +1,268 @@
+"""The page *Why?*: a question, one diagram, at most three sentences, and the rule."""
+
+from html import escape
+from itertools import zip_longest
+
+from PySide6.QtCore import QEvent, Qt, QTimer, Signal
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
+from raftviz.core.explain.findings.election_start import is_win
+from raftviz.core.explain.pages.answer import MOST_SENTENCES, WhyAnswer
+from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.selection import PickedEvent, Subject
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.qt.announcements import announce
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.widgets.buttons import link_button
+from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
+from raftviz.ui.base.widgets.indexed_panel import IndexedView
+from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST, RuleLabel, rule_html, rule_link
+from raftviz.ui.panels.why.sentence_row import SentenceRow
+from raftviz.ui.panels.why.subjects import caption_subject
+from raftviz.ui.stage.diagram.events.causes import why_scope
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
+
+NO_EVENT = "No event explains this yet. Step forward, or ask about something else."
+
+_LEAST_DIAGRAM_HEIGHT = 160
+
+
+class WhyPage(IndexedView[CausalityIndex]):
+    """Answers a question about the open run. Asking never changes the displayed time.
+
+    After a step, the page explains the new sentence of the caption. It closes when the user plays or acts.
+    """
+
+    SLICE = 3_000  # finding the causes of an event takes longer than reading it
+
+    likelihood_wanted = Signal(int)
+    """Emitted with the event in which a server won an election, to ask how likely this was."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(causality_indexes)
+        self._context, self._controller = context, context.controller
+        self._theme = LIGHT
+        self.answer: WhyAnswer | None = None
+        self._asked: list[Subject] = []
+        """The questions through which *Back* and *Forward* lead."""
+        self._place = 0
+        self._asked_at: object = None
+        self._answered: object = None
+        """All that the shown answer depends on."""
+        self._shows_steps = False
+        self._announcement = QTimer(self, singleShot=True)
+        self._announcement.timeout.connect(lambda: announce(self, self.spoken_text))
+        self._create_answer()
+        self._lay_out()
+        self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self._controller.playback_changed.connect(self._follow_playback)
+        self._controller.acted.connect(self._close)
+
+    def _create_answer(self) -> None:
+        self.title = GlossaryLabel()
+        self.title.setWordWrap(True)
+        self.title.setMinimumWidth(1)
+        self.title.setFont(changed_font(self.title.font(), EXPLANATION_SCALE, bold=True))
+        self.title.word_wanted.connect(self.word_wanted)
+        self.diagram = DiagramView(self._theme)
+        self.diagram.empty_text = ""
+        self.diagram.setMinimumHeight(_LEAST_DIAGRAM_HEIGHT)
+        self.diagram.event_chosen.connect(self._ask_on)
+        self.sentences = [SentenceRow(at + 1) for at in range(MOST_SENTENCES)]
+        for row in self.sentences:
+            row.event_chosen.connect(self._ask_on)
+            row.label.word_wanted.connect(self.word_wanted)
+        self.rule = RuleLabel(self)
+
+    def _lay_out(self) -> None:
+        self.back = link_button("‹ Back", lambda: self.turn(-1), tip="Show the previous question.")
+        self.leave = link_button("Back to the cluster", self._close, tip="Close this page (Esc).")
+        self.steps = link_button("", self._toggle_steps)
+        self.go = link_button("Go to this event", self.go_to_event)
+        self.likely = link_button("How likely was this?", self._ask_how_likely)
+        for button in (self.back, self.leave, self.steps, self.go, self.likely):
+            button.setProperty("accent", "true")
+        column_layout(
+            self,
+            row_layout(None, self.back, (self.title, 1), self.leave, margins=0, spacing=12),
+            (self.diagram, 1),
+            *self.sentences,
+            self.rule,
+            row_layout(None, self.steps, self.go, self.likely, None, margins=0, spacing=12),
+            margins=(18, 10, 16, 6),
+            spacing=5,
+        )
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._theme = theme
+        self.diagram.set_theme(theme)
+        for row in self.sentences:
+            row.set_theme(theme)
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        """Adapt the numbers to another text size, once the window has also changed the sentences."""
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.FontChange:
+            QTimer.singleShot(0, self, lambda: self.set_theme(self._theme))
+
+    # Ask
+
+    @property
+    def subject(self) -> Subject | None:
+        """What the page explains."""
+        return self._asked[self._place] if self._asked else caption_subject(self._controller)
+
+    def look_at(self, thing: object) -> None:
+        """Explain an item, such as an event, a passenger or a field. None stands for the caption."""
+        self._asked, self._place = [thing] if isinstance(thing, Subject) else [], 0
+        self._controller.pause()
+        self._renew()
+
+    def _ask_on(self, event: int) -> None:
+        subject, cause = self.subject, PickedEvent(event)
+        if subject is not None and subject != cause:
+            self._asked[self._place :] = subject, cause
+            self.turn(1)
+
+    def ask_about_cause(self) -> None:
+        """Ask about the sentence that has the focus, or else about the first one with a cause."""
+        rows = [row for row in self.sentences if row.number.hasFocus()] or self.sentences
+        if causes := [row.cause for row in rows if row.cause is not None]:
+            self._ask_on(causes[0])
+
+    def can_turn(self, step: int) -> bool:
+        """Return whether there is a next question, or a previous one if ``step`` is -1."""
+        return 0 <= self._place + step < len(self._asked)
+
+    def turn(self, step: int) -> None:
+        """Show the next question, or the previous one if ``step`` is -1."""
+        self._place += step
+        self.setFocus()  # The clicked button can disappear.
+        self._renew()
+
+    def _toggle_steps(self) -> None:
+        self._shows_steps = not self._shows_steps
+        self._renew()
+
+    # Leave
+
+    def go_to_event(self) -> None:
+        """Show the cluster right after the explained event."""
+        if answer := self.answer:
+            self._close()
+            self.event_wanted.emit(answer.event)
+
+    def _ask_how_likely(self) -> None:
+        if answer := self.answer:
+            self._close()
+            self.likelihood_wanted.emit(answer.event)
+
+    def _follow_playback(self) -> None:
+        if self._controller.session.playback.playing:
+            self._close()
+
+    def _close(self) -> None:
+        if self._context.arrangement.is_requested(PanelId.WHY):
+            self._context.hide_panel(PanelId.WHY)
+
+    # Follow the session
+
+    def show_session(self, session: Session) -> None:
+        """Forget the questions about another time. Another run must not appear behind the page."""
+        is_other = self._session not in (None, session)
+        if (position := (session.branch, session.count)) != self._asked_at:
+            self._asked_at, self._asked, self._place = position, [], 0
+        super().show_session(session)
+        if is_other:
+            self._close()
+
+    def show_seen(self, *, seen: bool) -> None:
+        """Pause when the page opens. Keep its questions only while another page covers it."""
+        if seen:
+            self._controller.pause()
+        elif not self._context.arrangement.is_requested(PanelId.WHY):
+            self._asked, self._place, self._shows_steps = [], 0, False
+            self._show_progress("")
+        super().show_seen(seen=seen)
+
+    def _read(self, moment: Moment) -> None:
+        if moment.secrecy.hides_explanations:
+            self._show_notice(ANSWER_FIRST)
+        elif self._context.is_panel_shown(PanelId.WHY):  # A slide can refuse the page.
+            super()._read(moment)
+
+    def _show_moment(self, moment: Moment, causality: CausalityIndex) -> None:
+        subject = self.subject
+        answered = moment, subject, self._place, self._shows_steps, self._theme
+        if answered == self._answered:
+            return
+        if isinstance(subject, PickedEvent) and moment.count <= subject.number < len(moment.branch):
+            moment = moment_after(moment, subject.number + 1)
+        checker = self._controller.session.checker
+        answer = None if subject is None else answer_for(causality, moment, subject, checker)
+        if answer is None:
+            self._show_notice(NO_EVENT)
+        else:
+            self._show_answer(answer, moment)
+        self._answered = answered
+        self._context.update_actions()
+
+    # Show the answer
+
+    @property
+    def spoken_text(self) -> str:
+        """The question and the sentences, for screen readers."""
+        return " ".join((self.title.words, *(row.label.words for row in self.sentences))).strip()
+
+    def _show_progress(self, text: str) -> None:
+        self.answer = self._answered = None
+        self.title.say(text)
+        self.diagram.show_scopes([])
+        self.back.setVisible(self.can_turn(-1))
+        for row in self.sentences:
+            row.show_sentence("", None)
+        for widget in (self.rule, self.steps, self.go, self.likely):
+            widget.hide()
+
+    def _show_notice(self, text: str) -> None:
+        if text != self.title.words:
+            self._announcement.start()
+        self._show_progress(text)
+
+    def _show_answer(self, answer: WhyAnswer, moment: Moment) -> None:
+        if answer != self.answer:
+            self._announcement.start()
+        self.answer = answer
+        self.title.say(str(answer.question))
+        cited = [sentence.events for sentence in answer.sentences]
+        self.diagram.show_scopes([why_scope(moment, cited, answer.compared, answer.violations)])
+        for row, sentence in zip_longest(self.sentences, answer.sentences):
+            events = sentence.events if sentence else ()
+            cause = next((event for event in events if PickedEvent(event) != self.subject), None)
+            row.show_sentence(str(sentence.text) if sentence else "", cause)
+        self._show_rule(answer.rule, moment_after(moment, answer.event + 1))
+        self.back.setVisible(self.can_turn(-1))
+        self.go.setVisible(answer.event != self._controller.subject_event)
+        is_simulated = not moment.history.is_recording
+        self.likely.setVisible(is_simulated and is_win(moment.branch[answer.event]))
+
+    def _show_rule(self, rule: str, decided: Moment) -> None:
+        steps = rule_html(decided, self._theme)
+        html = f"Rule: {escape(RULES[rule].text)} {rule_link(rule)}" if rule else ""
+        if steps and self._shows_steps:
+            html = steps
+        self.rule.show_html(html)
+        self.rule.setVisible(bool(html))
+        self.steps.setText("Hide the steps" if self._shows_steps else "Show the rule's steps")
+        self.steps.setVisible(bool(steps))
