@@ -108,7 +108,7 @@ def test_each_commit_is_drawn_or_in_a_gap():
 def test_a_gap_counts_its_terms_and_commits():
     end = refusal().end
     committed = end.state.hosts[1].server.commit_index
-    assert words_of(gap_mark(end, range(end.count))).endswith(f", 2 terms, {committed} commits")
+    assert words_of(gap_mark(end, range(end.count))).endswith(f", 2 new terms, {committed} commits")
 
 
 def test_a_gap_counts_nothing_that_is_secret(monkeypatch):

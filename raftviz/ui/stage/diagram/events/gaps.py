@@ -33,14 +33,14 @@ _RESULTS = "win", "commit", "deletion"
 
 def gap_mark(end: Moment, events: range, marks: Sequence[EventMark] = ()) -> EventMark:
     """Return the band across all lanes for these events. If they were read, it counts their ``marks``."""
-    branch = end.branch
-    counts = _kinds(marks) if marks else _changes(end, events)
+    branch, faults = end.branch, fault_words(end, events)
+    counts = _kinds(marks, 1 if faults else 2) if marks else _changes(end, events)
     texts = [
-        fault_words(end, events),
+        faults,
         *(counted(count, noun) for noun, count in counts if count > 0),
     ]
     if end.history.network_at(branch, events.stop).is_whiteboard:
-        length = "" if any(texts) else counted(len(events), "event")
+        length = counted(len(events), "event")
     else:
         until_us = int(min(branch.latest_us(events.stop), end.time_us))
         length = duration_words(until_us - branch.time_at(events.start))
@@ -48,11 +48,11 @@ def gap_mark(end: Moment, events: range, marks: Sequence[EventMark] = ()) -> Eve
     return EventMark(events[-1], NETWORK, Kind.DETAIL, (), notes, covered=events)
 
 
-def _kinds(marks: Sequence[EventMark]) -> list[tuple[str, int]]:
-    """Count two kinds of marks, if possible results, and the rest."""
+def _kinds(marks: Sequence[EventMark], most: int) -> list[tuple[str, int]]:
+    """Count the ``most`` important kinds of marks, and the rest."""
     others = [mark for mark in marks if mark.is_quiet]
     counts = Counter(_NOUNS[mark.kind] for mark in others if mark.kind in _NOUNS).most_common()
-    named = sorted(counts, key=lambda pair: pair[0] not in _RESULTS)[:2]
+    named = sorted(counts, key=lambda pair: pair[0] not in _RESULTS)[:most]
     return [*named, ("other" if named else "change", len(others) - sum(dict(named).values()))]
 
 
@@ -69,4 +69,4 @@ def _changes(end: Moment, events: range) -> list[tuple[str, int]]:
         if shows_log(end, host) and shows_log(end, new[server])
     )
     entries = ("commit", commits) if commits and Kind.COMMIT in shown else ("copy", copies)
-    return [("term", terms * (Kind.TERM in shown)), entries]
+    return [("new term", terms * (Kind.TERM in shown)), entries]

@@ -83,7 +83,8 @@ def frame_of(
             ys = {lane: area.y + _MARGIN * font + at * pitch for at, lane in enumerate(lanes)}
             panels.append(PanelFrame(title, lines, ruler, area, ys))
             bracket = LINE_HEIGHT * font * (diagram.scope.awaited is not None)
-            bottom = max(bottom, area.y + area.h + bracket)
+            gap_notes = 2 * NOTE_HEIGHT * font * bool(diagram.scope.cited)
+            bottom = max(bottom, area.y + area.h + bracket + gap_notes)
             top = bottom if only is None else 0
         return SheetFrame(tuple(panels), logs, round(bottom + FOOT_HEIGHT * font, 3))
 

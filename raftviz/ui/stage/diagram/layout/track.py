@@ -59,9 +59,6 @@ def note_places(
     """Yield the places above and below a station at which a note of this size still touches it."""
     box, lane, out = placed.box, placed.station.spot[1], placed.out
     away, half = ((SIGN_HEIGHT + NOTE_HEIGHT) / 2 + 0.04) * font, room.w / 2
-    if placed.station.mark and placed.station.mark.covered:
-        yield from (room.moved(out, y + away) for y in ys.values())
-        return
     if lane == NETWORK:
         for y in (min(ys.values()) - away, max(ys.values()) + away):
             yield room.moved(box.x + box.w + half, y)
@@ -71,6 +68,12 @@ def note_places(
         (box.x + box.w / 2, box.x + half, box.x + box.w - half, out - beside, out + beside)
     ):
         yield from (room.moved(x, ys[lane] - away), room.moved(x, ys[lane] + away))
+
+
+def _gap_place(band: Box, room: Box, index: int) -> Box:
+    """Return the place of a gap's note. Its length stands in the ruler, and its content below all lanes."""
+    y = band.y + band.h + (index - 0.5) * (room.h + 0.1) if index else band.y - 1.65 * room.h
+    return room.moved(band.at(0.5, 0)[0], y)
 
 
 def is_bold(mark: EventMark, scope: DiagramScope) -> bool:
@@ -215,7 +218,9 @@ class Track:
         if mark := station.mark:
             tickets = [note for note in mark.notes if note.form == "ticket"]
             for index, note in enumerate(mark.notes):
-                if note.form != "hint":
+                if mark.covered:
+                    wishes[index] = [_gap_place(placed.box, sizes.note(note), index)]
+                elif note.form != "hint":
                     room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
                     places = sorted(note_places(placed, room, self._ys, font))
                     # Further to the left, a single ticket would seem to come before its commit.
