@@ -176,7 +176,12 @@ Text = str | Phrase
 
 NOTHING_SAID = Phrase(())
 
+POSSESSIVE = Phrase(("'s",))
+"""The ending of a field such as ``{me}'s``."""
+
 _BECAUSE = Phrase((", because ",), idea="subclause")
+
+_MARKS = {", <because> ": _BECAUSE, "'s": POSSESSIVE}
 
 
 def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
@@ -246,7 +251,7 @@ def capitalized(text: Text) -> Text:
 
 
 _TOKEN = re.compile(
-    r"\\.|\{[^{}]*\}|, <because> |<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].,]+|.", re.DOTALL
+    r"\\.|\{[^{}]*\}|'s\b|, <because> |<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].,]+|.", re.DOTALL
 )
 
 
@@ -332,4 +337,4 @@ def _piece(token: str) -> Text | _Field:
         return _Field(name, form)
     if inner and token[0] == "<":
         return Phrase((inner,), idea=WORDS[inner.lower().replace(" ", "_")])
-    return _BECAUSE if token == ", <because> " else token.removeprefix("\\")
+    return _MARKS.get(token) or token.removeprefix("\\")

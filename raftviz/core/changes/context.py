@@ -76,6 +76,8 @@ def rank(change: Change) -> int:
             return 0
         case Kind.DECISION if reason in ROUTINE_REASONS:
             return Kind.DETAIL
+        case Kind.STEP_DOWN if reason is extensions.LEAVE_CLUSTER:
+            return Kind.COMMIT  # It follows from the commit, whose check has decided.
         case Kind.REFUSAL if isinstance(change.server.role, Candidate):
             return Kind.PRE_VOTE  # A rival always refuses, so the other voters decide.
         case Kind.COPY if not any(entry.command or entry.configuration for entry in change.entries):

@@ -157,6 +157,8 @@ def _of_host(record: Record, before: Host, after: Host) -> _Found:
             found.append((kind, (), new.log.snapshot_index))
     elif has_new_log and (lost := deleted_entries(old, new)):
         found.insert(0, (Kind.LOST_ENTRIES, lost, 0))
+    if record.has(extensions.LEAVE_CLUSTER):  # The leader first commits its own removal.
+        found.sort(key=lambda change: change[0] is Kind.STEP_DOWN)
     yield from found
     if not found and shown_state(old) != shown_state(new):
         yield Kind.DETAIL, (), 0

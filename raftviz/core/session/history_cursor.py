@@ -175,11 +175,11 @@ class HistoryCursor(BranchSimulator):
 
     @property
     def told_moment(self) -> Moment:
-        """The moment after the event that the sentence below the stage tells while playback is paused."""
+        """The moment after the newest event that the text below the stage tells while playback is paused."""
         if self.is_on_event:
             tells_cause = self.has_passed_events and not self.is_violation(self.count - 1)
             if tells_cause and (wave := self.wave_of(self.moment)):
-                return wave.main_moment
+                return wave.last_decision
             return told_news(self.moment) if tells_cause else self.moment
         if self.tells_news:
             return newest_news(self.moment, self.milestones)

@@ -55,8 +55,8 @@ class Wave:
     end: Moment
 
     @property
-    def main_moment(self) -> Moment:
-        """The moment after the last event that has done more than finish a disk write."""
+    def last_decision(self) -> Moment:
+        """The moment after the last event that has done more than finish a disk write. It dates the wave."""
         branch = self.end.branch
         deciding = (number for number in reversed(self.numbers) if not only_saves(branch[number]))
         return moment_after(self.end, next(deciding, self.numbers[-1]) + 1)

@@ -42,6 +42,8 @@ class ClusterGoal:
     """If the goal concerns only the deciding server, the entry that it must store or execute."""
     passenger: str = ""
     """If the goal is a ticket, who has booked it."""
+    is_leader: bool = False
+    """Whether the goal is a leader. A server can win an election without reaching it, if its term is stale."""
 
 
 @attrs.frozen
@@ -182,7 +184,7 @@ def still_waiting(yours: Moment, rafts: Moment) -> Iterator[Operation]:
 def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[ClusterGoal]:
     me, message, sender = decision.server.id, decision.flight.message, decision.flight.source
     has_leader = partial(_has_leader, me, by_raft.hosts[me].server.current_term)
-    yield ClusterGoal("the cluster", "has a leader", "has no leader", has_leader)
+    yield ClusterGoal("the cluster", "has a leader", "has no leader", has_leader, is_leader=True)
     for client in decided.clients.values():
         if client.operation is not None:
             command = client.operation.command.text

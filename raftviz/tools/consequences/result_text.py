@@ -14,6 +14,7 @@ from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.log import Entry
+from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader, Server, role_name
 from raftviz.raft.state_machine import command_words, passenger_of
@@ -163,7 +164,7 @@ def of_delay(delay: GoalDelay, start: World) -> tuple[str, str]:
     when = "without this delay"
     if soon_us and not start.network.is_whiteboard:
         when = f"after another {_duration(soon_us)}"
-    yours = _of_missed_goal(delay) if delay.is_missed else _of_recovery(delay, start)
+    yours = _of_missed_goal(delay, start) if delay.is_missed else _of_recovery(delay, start)
     return yours, f"{capitalized(delay.goal.who)} {delay.goal.reached} {when}."
 
 
@@ -176,11 +177,14 @@ def delay_labels(delay: GoalDelay, start: World) -> tuple[str, str]:
     return counted(delay.messages, "more message") if delay.messages else "disk write", rafts
 
 
-def _of_missed_goal(delay: GoalDelay) -> str:
+def _of_missed_goal(delay: GoalDelay, start: World) -> str:
     goal, world = delay.goal, delay.yours.world
     waiting = still_waiting(world.moment, delay.rafts.world.moment)
     booked = (for_display(passenger_of(operation.command.text)) for operation in waiting)
     line = f"{capitalized(goal.who)} still {goal.missed}."
+    records = world.branch.records(start.moment.count, len(world.branch))
+    if goal.is_leader and any(record.has(WIN_ELECTION) for record in records):
+        line = f"In the end, {goal.who} {goal.missed}."
     if passengers := [*dict.fromkeys(filter(None, booked))]:
         wait = (
             "wait for their tickets"

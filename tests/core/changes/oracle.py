@@ -149,7 +149,9 @@ def with_indexes(phrase):
 def statements(phrase, you=0):
     """Yield the subject and the rest of each sentence, once for each server. Resolve pronouns as a reader does."""
     text, subject = re.sub(r"\b[Yy]ou(rself)?\b", f"S{you}", with_indexes(phrase)), []
-    for sentence in re.split(r"\. |\.$|; ", re.sub("Bad luck: |the bookings of ", "", text)):
+    for sentence in re.split(
+        r"\. |\.$|; ", re.sub("Bad luck: |Before that, |the bookings of ", "", text)
+    ):
         start = re.match(rf"({NAMES}|It|They) (.*)", sentence)
         subject = (numbers(start[1]) or subject) if start else []
         for server in subject:

@@ -567,6 +567,7 @@ def has_leader(run):
     )
 
 
+@says("In the end, the cluster has no leader")
 @says("The cluster still has no leader")
 def has_no_leader(run):
     return not has_leader(run)

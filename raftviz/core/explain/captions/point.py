@@ -79,8 +79,6 @@ class StagePoint:
     subject: SentenceSubject
     explained: Moment | None = None
     """The moment after the event that the sentence tells, unless it is a caption or describes the state."""
-    has_several_actors: bool = False
-    """Whether it tells a wave in which several servers act."""
     wave: Wave | None = None
     """The wave that it tells, as far as this wave is displayed."""
 
@@ -95,6 +93,13 @@ class StagePoint:
         moment = self.explained
         return explained_count(moment) - 1 if moment and moment.count else None
 
+    @property
+    def newest(self) -> Moment | None:
+        """The moment from which the age of the sentence counts. A wave can go on after its subject."""
+        if self.wave and self.explained:
+            return max(self.explained, self.wave.last_decision, key=lambda moment: moment.count)
+        return self.explained
+
 
 def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoint:
     """Return the sentence about the last event before a moment."""
@@ -104,41 +109,42 @@ def event_point(explained: Moment, violations: Sequence[Violation]) -> StagePoin
 
 
 def wave_point(wave: Wave, violations: Sequence[Violation]) -> StagePoint:
-    """Return the sentence about all that a wave has done. It outlines the servers of its events."""
-    end = wave.end
+    """Return the sentence about all that a wave has done. It outlines the servers of its headline."""
+    end, told = wave.end, wave_headline(wave)
     is_violating = any(violation.event == end.count - 1 for violation in violations)
-    explained = end if is_violating else wave.main_moment
-    records = (end.branch[number] for number in wave.numbers)
-    parts = {record.part for record in records if not isinstance(record.event, Lost)}
-    point = _told_wave(wave, explained, parts, violations)
+    is_harm = is_violating or blamed_event(end) is not None
+    explained = end if is_harm else moment_after(end, told.events[-1] + 1)
+    point = _told_wave(told, explained, wave, violations)
     if point.subject.is_outlined and blamed_event(explained) is None:
         point = attrs.evolve(point, subject=replace(point.subject, wave=wave.numbers))
     losses = tuple(number for number in wave.numbers if isinstance(end.branch[number].event, Lost))
-    point = attrs.evolve(point, subject=replace(point.subject, losses=losses))
-    has_several = sum(part > 0 for part in parts) > 1
-    return attrs.evolve(point, has_several_actors=has_several, wave=wave)
+    return attrs.evolve(point, subject=replace(point.subject, losses=losses), wave=wave)
 
 
 def _told_wave(
-    wave: Wave, explained: Moment, parts: set[int], violations: Sequence[Violation]
+    told: Headline, explained: Moment, wave: Wave, violations: Sequence[Violation]
 ) -> StagePoint:
     if blamed_event(explained) is not None:
         point = event_point(explained, violations)
         return attrs.evolve(point, subject=only_named(point))
-    end, told = wave.end, shown_headline(wave_headline(wave), explained)
-    if violation_since(explained.count - 1, explained, violations) or refusal_argument(
-        explained, None
-    ):
+    end = wave.end
+    records = [end.branch[number] for number in told.events]
+    parts = {record.part for record in records if not isinstance(record.event, Lost)}
+    told = shown_headline(told, explained)
+    if violation_since(explained.count - 1, explained, violations):
         point = event_point(explained, violations)
         main = point.headline
         if main.violation:  # The harm comes first, because a narrow caption omits the end.
             phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
             return StagePoint(attrs.evolve(main, phrase=phrase), only_named(point), explained)
-        if main.argument:
-            told = attrs.evolve(main, phrase=paragraph(told.phrase, main.phrase))
-            return attrs.evolve(point, headline=told)
+    if refusal_argument(wave.last_decision, None):  # Only the last refusal may settle the election.
+        point = event_point(wave.last_decision, violations)
+        if argument := point.headline.argument:
+            phrase = paragraph(told.phrase, point.phrase)
+            told = attrs.evolve(told, phrase=phrase, section=argument.section, argument=argument)
+            return StagePoint(told, replace(point.subject, number=explained.count - 1), explained)
     actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
-    indexes = told.phrase.entries
+    indexes = {index for first in told.phrase.items[:1] for index in first.entries}
     servers = (actor for actor in actors if actor > 0 and indexes)
     logs = (shown_log(end.history.host_at(end.branch, server, end.count)) for server in servers)
     entries = (

@@ -87,7 +87,7 @@ _RESULTS = (
     ("ignores the snapshot", _unless("needs_snapshot"), why.SNAPSHOT_KNOWN),
     ("keeps the members", _unless("may_change_members"), extensions.CHANGE_TOO_EARLY),
     ("hands over to {other}", _if("may_take_over"), extensions.ASK_SUCCESSOR),
-    ("answers the read", _if("confirmed_round", "read_is_ready"), extensions.ANSWER_READS),
+    ("responds", _if("confirmed_round", "read_is_ready"), extensions.ANSWER_READS),
     ("answers the read", _if("lease_is_valid", "read_is_ready"), extensions.READ_WITH_LEASE),
     ("asks its followers", _unless("lease_is_valid"), extensions.CONFIRM_LEADER, extensions.QUEUE_READ),
     ("starts as follower", _NO_CHECK, faults.RESTART),

@@ -39,6 +39,15 @@ _AFTER_STEP_DOWN = {why.IGNORE_LATE_ANSWER, why.IGNORE_LATE_VOTE, extensions.IGN
 _ON_THE_WAY = (why.COUNT_COPY, extensions.COUNT_PRE_VOTE, why.STEP_DOWN, why.FOLLOW_LEADER)
 """These reasons are the result of an event only if no other reason follows."""
 
+_CHECKED_IN_WORDS = (
+    why.REJECT_MISSING,
+    why.BACK_OFF,
+    why.COUNT_VOTE,
+    extensions.REFUSE_PRE_VOTE_LEADER,
+    extensions.IGNORE_VOTE_REQUEST,
+)
+"""The headlines of these reasons already have all values of their checks."""
+
 _READ_RESULTS = (
     extensions.ANSWER_READS,
     extensions.READ_WITH_LEASE,
@@ -101,8 +110,11 @@ def hides_steps(moment: Moment) -> bool:
     return moment.secrecy.hides_conclusions or has_secret_bug(moment)
 
 
-def decision_at(moment: Moment) -> Decision | None:
-    """Return the decision in the last event before a moment, or None if it has no steps to show."""
+def decision_at(moment: Moment, headline_reason: why.Reason | None = None) -> Decision | None:
+    """Return the decision in the last event before a moment, or None if it has no steps to show.
+
+    Below a headline, the check is that of the headline's reason. It is omitted if it would only repeat the headline.
+    """
     replay = None if hides_steps(moment) else replay_decision(moment)
     if replay is None:
         return None
@@ -110,7 +122,13 @@ def decision_at(moment: Moment) -> Decision | None:
     if not steps:
         return None
     results = [because for because in replay.because if because.reason.id in RESULT_WORDS]
-    check, outcome = _deciding_check(steps, results, moment.naming)
+    check, outcome = _deciding_check(steps, results, moment.naming, headline_reason)
+    if (
+        headline_reason in _CHECKED_IN_WORDS
+        and not moment.variants
+        and not (check and check.correct)
+    ):
+        check, outcome = None, ""
     is_safe = proof_at(moment.history, moment.branch, moment.count) is not None
     result = _result(results, moment.naming)
     return Decision(tuple(_without_repeats(steps)), result, check, outcome, is_safe)
@@ -130,10 +148,10 @@ def notable_decision(moment: Moment) -> Decision | None:
     return decision_at(moment)
 
 
-def decider_prefix(server: int, phrase: Phrase, naming: Naming, *, has_several_actors: bool) -> str:
-    """Return whose check the line below a phrase is, unless this server is its subject and acts alone."""
+def decider_prefix(server: int, phrase: Phrase, naming: Naming) -> str:
+    """Return whose check the line below a phrase is, unless this server is its only subject."""
     name = subject_name(phrase)
-    is_clear = not has_several_actors and name and name.servers == {server}
+    is_clear = name and name.servers == {server}
     return "" if is_clear else f"{naming.name(server)}: "
 
 
@@ -193,14 +211,17 @@ def _without_repeats(steps: Iterable[DecisionStep]) -> Iterator[DecisionStep]:
 
 
 def _deciding_check(
-    steps: list[DecisionStep], results: list[Explanation], naming: Naming
+    steps: list[DecisionStep], results: list[Explanation], naming: Naming, main: why.Reason | None
 ) -> tuple[DecisionStep | None, str]:
     """Return the step that decided the main result of an event, and the words for what it decided.
 
-    The main result is the first one, because the others follow from it. But what a bug did matters more.
+    Without a ``main`` reason, this is the first result, because the others follow from it.
+    But what a bug did matters more.
     """
     decided: list[tuple[DecisionStep, str]] = []
-    for result in sorted(results, key=lambda result: result.reason in _ON_THE_WAY):
+    for result in sorted(
+        results, key=lambda result: (result.reason is not main, result.reason in _ON_THE_WAY)
+    ):
         checks = _steps_among(steps, RESULT_CHECKS[result.reason.id])
         decided += [(step, step.phrase.effect or _result_words(result, naming)) for step in checks]
     changed = [(step, outcome) for step, outcome in decided if step.correct]

@@ -53,6 +53,7 @@ from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
+from raftviz.raft.extensions.reasons import ANSWER_READS
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.reasons import COUNT_VOTE, Explanation, cited_sections
 from raftviz.raft.sentences import (
@@ -83,6 +84,10 @@ class Headline:
     section: str
     violation: Violation | None = None
     argument: Argument | None = None
+    events: tuple[int, ...] = ()
+    """In a wave, the events that the first sentence tells. The last one is the subject of the step."""
+    reason: why.Reason | None = None
+    """In a wave, the reason of the subject that the first sentence tells. An event can have several."""
 
     @property
     def sentence(self) -> str:
@@ -308,16 +313,19 @@ def event_headline(moment: Moment) -> Headline:
         return Headline(retry, "§5.1")
     return (
         _unknown_commit(moment, record)
-        or _refusal(moment, record)
+        or _as_in_wave(moment, record)
         or _heartbeat_headline(moment, record)
         or headline(_with_needed_votes(moment, record), moment.naming)
     )
 
 
-def _refusal(moment: Moment, record: Record) -> Headline | None:
-    """If a server refuses its vote, say so in the words of a wave."""
+def _as_in_wave(moment: Moment, record: Record) -> Headline | None:
+    """If a server refuses its vote or confirms a read, say so in the words of a wave."""
     for change in changes_of(record, moment.count - 1):
-        if change.kind is Kind.REFUSAL and change.because == (because := _main_reason(record)):
+        is_read = change.because and change.because.reason is ANSWER_READS
+        if (change.kind is Kind.REFUSAL or is_read) and change.because == (
+            because := _main_reason(record)
+        ):
             text = ChangeText(change, moment)
             if text.clause:
                 return Headline(text.with_reason.of_kind(because.reason.id), _section(because))

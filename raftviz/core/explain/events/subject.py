@@ -12,6 +12,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, milestone_at
 from raftviz.core.session.news import age_us
+from raftviz.core.session.waves import Wave
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.raft.addresses import Address
@@ -44,10 +45,13 @@ class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """The events in which the wave has lost a message. Their crosses stay for as long as the sentence."""
 
     def shown_at(self, moment: Moment) -> "SentenceSubject":
-        """Return the subject for the picture of a moment. The outlines end when time passes after its event."""
+        """Return the subject for the picture of a moment. The outlines end when time passes after its wave."""
         if not 0 <= self.number < moment.count or blamed_event(moment) is not None:
             return self
-        return self.unmarked() if age_us(moment_after(moment, self.number + 1), moment) else self
+        newest = moment_after(moment, self.number + 1)
+        if self.wave and self.number < self.wave[-1] < moment.count:
+            newest = Wave(self.wave, moment).last_decision
+        return self.unmarked() if age_us(newest, moment) else self
 
     def unmarked(self) -> "SentenceSubject":
         """Return the subject without dark outlines. The only server in two majorities keeps its outline."""

@@ -1,10 +1,13 @@
 """Tell a wave: first its most important change, then the others in their order.
 
+The event of this change is the subject of the step. What its server did earlier follows after “Before that”.
 Servers share a clause if they have done the same. A reason without a wording keeps its own sentence.
 """
 
 from collections.abc import Iterator
+from itertools import pairwise
 
+import attrs
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAVES, Change
@@ -14,7 +17,7 @@ from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.events.outcomes import Headline, headline, milestone_headline
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, shared
+from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, join_clauses, shared
 from raftviz.core.explain.wordings.count_text import split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
@@ -28,16 +31,16 @@ from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.sentences import Phrase, paragraph
+from raftviz.raft.sentences import Phrase, paragraph, say
 
 _SUMMED_UP_BY = {
-    why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION),
+    why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION, why.STEP_DOWN),
     extensions.COUNT_PRE_VOTE: (extensions.COUNT_PRE_VOTE, extensions.START_AFTER_PRE_VOTES),
     why.COUNT_COPY: (why.LEADER_COMMITS,),
-    why.HOLD_COMMIT: (why.LEADER_COMMITS,),
-    why.NOTHING_NEW: (why.LEADER_COMMITS,),
+    why.HOLD_COMMIT: (why.LEADER_COMMITS, why.STEP_DOWN),
+    why.NOTHING_NEW: (why.LEADER_COMMITS, extensions.ANSWER_READS),
 }
-"""A count is not told if a later event of the wave has one of these reasons, which tell the sum."""
+"""A count is not told if a later event of the wave has one of these reasons, which tell the sum or end it."""
 
 _TOLD_WITH = {
     Kind.TERM: {*NEW_ROLES, Kind.VOTE, Kind.KEPT_VOTE},
@@ -51,32 +54,71 @@ def wave_headline(wave: Wave) -> Headline:
     """Tell all that a wave has done. The first sentence and the section belong to its most important change."""
     voice, clauses = Voice(wave.end.naming), wave_clauses(wave)
     phrase = voice.tell(finished(paragraph(voice.tell(*clauses[:1]))), *clauses[1:])
-    has_section = clauses and not wave.end.secrecy.hides_explanations
-    return Headline(phrase, _section(clauses[0]) if has_section else "")
+    if not clauses:
+        return Headline(phrase, "", events=wave.numbers[-1:])
+    main = clauses[0]
+    section = "" if wave.end.secrecy.hides_explanations else _section(main)
+    because = main.changes[-1].because if main.changes else None
+    return Headline(phrase, section, events=main.events, reason=because.reason if because else None)
 
 
 def short_wave_text(wave: Wave) -> Phrase:
     """Tell what each server of a wave has mainly done, without what goes with it, such as a new term."""
-    clauses = wave_clauses(wave)
-    others = (clause for clause in clauses[1:] if _rank(clause) <= Kind.CONFIRMATION)
-    return Voice(wave.end.naming).tell(*clauses[:1], *others)
+    return Voice(wave.end.naming).tell(*wave_clauses(wave, Kind.CONFIRMATION))
 
 
 def headline_events(wave: Wave) -> tuple[int, ...]:
     """Return the events that the first sentence about a wave tells, in order. The last one is its subject."""
-    told = {change.number for clause in wave_clauses(wave)[:1] for change in clause.changes}
-    return tuple(sorted(told)) or wave.numbers[-1:]
+    return wave_headline(wave).events
 
 
-def wave_clauses(wave: Wave) -> list[Clause]:
-    """Return the clauses about a wave, beginning with the most important one."""
-    clauses = shared(clause for number in wave.numbers for clause in _of_event(number, wave))
-    main = min(clauses, key=_rank, default=None)
-    first = [main]
-    if main and any(change.kind is Kind.WIN for change in main.changes):
+def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[Clause]:
+    """Return the most important clause about a wave, and then the others that matter at ``least`` this much."""
+    clauses = [
+        attrs.evolve(clause, events=(number,))
+        for number in wave.numbers
+        for clause in _of_event(number, wave)
+    ]
+    if not clauses[1:]:
+        return clauses
+    main = min(shared(clauses), key=_rank)
+    key = main.key
+    others = [clause for clause in clauses if _rank(clause) <= least and clause.key != key]
+    earlier = _in_order([clause for clause in others if _precedes(clause, main, wave)])
+    later = _in_order([clause for clause in others if not _precedes(clause, main, wave)])
+    if earlier:
+        done = join_clauses([Voice(wave.end.naming).phrase(clause) for clause in earlier])
+        later.insert(0, finished(say("Before that, {done}.", done=done)))
+    if any(change.kind is Kind.WIN for change in main.changes):
         # The remark about the votes begins with “It”, so no other server may come in between.
-        first += clauses[clauses.index(main) + 1 :][:1]
-    return sorted(clauses, key=lambda clause: clause not in first)
+        later.sort(key=lambda clause: clause.events != main.events)
+    return [main, *later]
+
+
+def _precedes(clause: Clause, main: Clause, wave: Wave) -> bool:
+    """Return whether a server of the main clause did this first. Within an event, the reasons have the order."""
+    number, first = clause.events[0], main.events[0]
+    record = wave.end.branch[number]
+    if not clause.who or isinstance(record.event, Lost):
+        return False
+    if number < first:
+        return record.part == wave.end.branch[first].part
+    return any(
+        record.because.index(change.because) < record.because.index(later.because)
+        for change in clause.changes
+        for later in main.changes
+        if later.number == number and change.because and later.because
+    )
+
+
+def _in_order(clauses: list[Clause]) -> list[Clause]:
+    """Let servers share their clauses, in an order that is true for each server."""
+    pairs = {(one.key, then.key) for one, then in pairwise(clauses) if one.events == then.events}
+    waiting, ordered = {clause.key: clause for clause in shared(clauses)}, []
+    while waiting:
+        blocked = {then for first, then in pairs if first in waiting and first != then}
+        ordered.append(waiting.pop(min(waiting, key=lambda key: key in blocked)))
+    return ordered
 
 
 def _rank(clause: Clause) -> int:
@@ -93,7 +135,7 @@ def _section(clause: Clause) -> str:
 
 def _of_event(number: int, wave: Wave) -> Iterator[Clause]:
     moment, record = moment_after(wave.end, number + 1), wave.end.branch[number]
-    if (only_saves(record) and record.cause in wave.numbers) or _is_summed_up(number, record, wave):
+    if (only_saves(record) and record.cause in wave.numbers) or is_summed_up(number, wave):
         return
     changes = [*changes_between(moment.branch, number, number + 1)]
     if hides_rules(moment):
@@ -131,7 +173,9 @@ def _is_known(record: Record) -> bool:
     )
 
 
-def _is_summed_up(number: int, record: Record, wave: Wave) -> bool:
+def is_summed_up(number: int, wave: Wave) -> bool:
+    """Return whether an event only counts, and a later event of its wave makes this count outdated."""
+    record = wave.end.branch[number]
     later = [other for other in wave.numbers if other > number]
     return bool(record.because) and all(
         because.reason in _SUMMED_UP_BY

@@ -6,7 +6,7 @@ response are folded into its outcome, unless it is the last command or a server 
 A retry is not folded if it has put the command into a log again.
 A term has one line for its split vote, which moves if a candidate counts a further vote.
 In a real cluster, all commands count as background traffic.
-Where a step shows a wave, the lines of a wave are joined, and granted votes have a line, too.
+Where a step shows a wave, the lines of a wave are joined, and granted votes and rejected requests have a line, too.
 """
 
 from bisect import bisect_left
@@ -24,6 +24,7 @@ from raftviz.core.explain.history.chronicle_lines import (
     WaveLines,
     hides_step_down,
     milestone_line,
+    rejection_in,
 )
 from raftviz.core.session.milestone_index import Milestones
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
@@ -57,6 +58,7 @@ _REPEATED = frozenset(
         MilestoneKind.LOG_BEHIND,
         MilestoneKind.TIE,
         MilestoneKind.RETRY,
+        MilestoneKind.REPAIR,
         MilestoneKind.CATCH_UP,
         MilestoneKind.OTHER,
     }
@@ -273,6 +275,9 @@ class Chronicle:
         repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
         lists_votes = self.tells_waves and len(self._chapter.terms) == 1
         is_unlisted = kind in _UNLISTED and not (lists_votes and record.has(GRANT_VOTE))
+        if self.tells_waves and kind is MilestoneKind.REPAIR and rejection_in(record):
+            # Without its request, the line is not taken for the outcome of a command.
+            milestone, is_unlisted = replace(milestone, request=None), False
         if is_unlisted or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
         self._list(milestone, record, note)

@@ -5,13 +5,14 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.core.changes.change import ChangeKind
-from raftviz.core.changes.detection import kinds_of
+from raftviz.core.changes.change import Change, ChangeKind
+from raftviz.core.changes.detection import changes_of, kinds_of
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.events.outcomes import event_headline, headline
-from raftviz.core.explain.events.wave_text import short_wave_text
+from raftviz.core.explain.events.wave_text import headline_events, is_summed_up, short_wave_text
 from raftviz.core.explain.wordings.action_text import act_sentence
+from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
@@ -30,7 +31,7 @@ _CACHED_WAVES = 4_096
 
 _OF_RECEIVERS = frozenset({
     MilestoneKind.VOTE, MilestoneKind.LOG_BEHIND, MilestoneKind.FIRST_COPY, MilestoneKind.COPY,
-    MilestoneKind.MAJORITY, MilestoneKind.CATCH_UP,
+    MilestoneKind.MAJORITY, MilestoneKind.CATCH_UP, MilestoneKind.REPAIR,
 })  # fmt: skip
 _CONCLUSIONS = frozenset({MilestoneKind.TIE, MilestoneKind.VIOLATION})
 _LAST_IN_WAVE = frozenset({
@@ -146,9 +147,13 @@ def _joined_line(
     wave: Wave | None, lines: tuple[ChronicleLine, ...], branch: Branch
 ) -> ChronicleLine:
     main = max(lines, key=lambda line: (bool(line.folded), line.weight))
-    phrases, note = [line.phrase for line in lines], main.note
+    is_violation = any(line.is_violation for line in lines)
+    number = headline_events(wave)[-1] if wave and not is_violation else lines[-1].number
+    current = (line for line in lines if not (wave and is_summed_up(line.number, wave)))
+    phrases, note = [line.phrase for line in current], main.note
     if wave and (
         all(line.kind in _OF_RECEIVERS for line in lines)
+        or all(line.number != number for line in lines)
         or len({branch[number].part for number in wave.numbers}) > 1
     ):
         phrases = [
@@ -157,8 +162,6 @@ def _joined_line(
         ]
     if main.folded and phrases != [main.phrase]:
         note = ""  # It counts the repetitions of another sentence.
-    is_violation = any(line.is_violation for line in lines)
-    number = wave.main_moment.count - 1 if wave and not is_violation else lines[-1].number
     sentences = {str(sentence): sentence for phrase in phrases for sentence in phrase.items}
     return attrs.evolve(
         main,
@@ -175,6 +178,12 @@ def hides_step_down(milestone: Milestone, record: Record) -> bool:
     """Return whether a leader has stepped down in an event whose milestone tells something else."""
     tells_other = milestone.kind in (MilestoneKind.OVERWRITE, MilestoneKind.VIOLATION)
     return tells_other and ChangeKind.STEP_DOWN in kinds_of(record)
+
+
+def rejection_in(record: Record) -> Change | None:
+    """Return the change in which a server has rejected the request of a leader, or None."""
+    changes = changes_of(record)
+    return next((change for change in changes if change.kind is ChangeKind.REJECTION), None)
 
 
 def milestone_line(
@@ -195,7 +204,8 @@ def milestone_line(
             if violation.event == milestone.number
         )
         return " ".join(sentences)
-    words = milestone_words(milestone, moment)
+    rejection = rejection_in(record) if milestone.kind is MilestoneKind.REPAIR else None
+    words = ChangeText(rejection, moment) if rejection else milestone_words(milestone, moment)
     is_wave = (
         tells_waves and not moment.history.network_at(moment.branch, milestone.number).is_whiteboard
     )

@@ -22,13 +22,17 @@ from raftviz.core.sim.units import duration_words
 from raftviz.core.sim.wordings.unsent import UNSENT
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import ClientRequest, ClientResponse, carries_data
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import ClientRequest, ClientResponse, ReadIndexResponse, carries_data
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, needing, paragraph, say, split_reason
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 
 _UNTOLD = Wording("")
+
+_SEARCHED_ENTRIES = 50
+"""A committed or deleted entry is compared with this number of later entries, which can have the same command."""
 
 _OF_RESPONSES = why.COUNT_COPY, why.BACK_OFF, why.NOTHING_NEW
 
@@ -75,7 +79,9 @@ class ChangeText:
                 "yourself" if who == (change.value,) == (self._voice.you,) else names(change.value)
             )
         if "{entries}" in template:
-            known["entries"] = distinct_entries_words(change.entries, change.term)
+            known["entries"] = distinct_entries_words(
+                change.entries, change.term, self._later_entries
+            )
             known["are"] = "are" if change.entries[1:] else "is"
         used = {
             name: value
@@ -83,6 +89,14 @@ class ChangeText:
             if "{" + name in template and name != "me"
         }
         return Clause(who, template, used | values, (change,))
+
+    @property
+    def _later_entries(self) -> tuple[Entry, ...]:
+        change = self.change
+        if not (change.entries and change.kind in (Kind.COMMIT, Kind.KNOWN_COMMIT, Kind.DELETION)):
+            return ()
+        first = change.entries[0].index
+        return change.server.log.slice(first, first + _SEARCHED_ENTRIES)
 
     @property
     def sentence(self) -> Phrase:
@@ -173,6 +187,8 @@ class ChangeText:
         is_secret = change.kind is Kind.DELETION and self._moment.secrecy.hides_conclusions
         if change.kind is Kind.COMMIT:
             text = count_text.commit_count(change, self._moment)
+        elif self.wording in (words.CONFIRMED_READ, words.READ_INDEX):
+            text = count_text.read_count(change, self._moment)
         elif not (because and reasons) or is_secret:
             return None
         elif because.reason in reasons and because.template == because.reason.sentence:
@@ -237,10 +253,20 @@ class ChangeText:
                 named = distinct_entries_words(
                     change.server.log.slice_with_compacted(index, index), change.term
                 )
-                return usual, {"entries": named or say("{index:entry}", index=index)}
+                members = moment.history.settings.cluster.configuration_of(change.server)
+                wording = usual if members.has_vote(change.source) else words.UNCOUNTED_COPY
+                return wording, {"entries": named or say("{index:entry}", index=index)}
             case kind if kind in SAVES:
                 if count_text.saving_words(change, moment, change.record.part) != words.SAVED:
                     return WORDINGS[Kind.FINISHED_WRITE], {}
+            case Kind.DECISION if because and because.reason is extensions.ANSWER_READS:
+                flights = change.record.flights
+                asking = [
+                    sent.target for sent in flights if type(sent.message) is ReadIndexResponse
+                ]
+                if len(asking) == because.values.get("count"):
+                    return words.READ_INDEX, {"followers": self._voice.names(*{*asking})}
+                return words.CONFIRMED_READ, {"reads": because.say("{reads}")}
             case Kind.DECISION if because and self._message:
                 if because.reason in words.OF_DECISIONS and carries_data(self._message):
                     named = distinct_entries_words(known_entries(change.record), change.term)

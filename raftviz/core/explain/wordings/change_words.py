@@ -260,6 +260,11 @@ NEW_MEMBERS = Wording(
 CATCH_UP = Wording("{me} appended missing entries")
 MAJORITY = Wording("{me} appended {entries}[, which thereby reached a <majority>]")
 KNOWN_ENTRIES = Wording("{me} already had {entries}, so {its} log{s} stayed the same")
+UNCOUNTED_COPY = Wording(
+    "{other} received the confirmation{s} of {me} for {entries}, but {me} {is not a voter|are not voters}"
+)
+CONFIRMED_READ = Wording("{me} answered {reads}")
+READ_INDEX = Wording("{me} sent the read index to {followers}")
 UNANSWERED_HEARTBEAT = Wording("{me} received the <heartbeat> of {other}, which had no entries")
 COMMITTED_COPY = Wording("", "{me} {commits|commit}")
 SKIPPED_REPEATS = Wording("{me} <committed> {entries}, but recognized {repeats} and skipped {them}")

@@ -11,6 +11,7 @@ from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.sentences import (
     NAME,
     NAMES,
+    POSSESSIVE,
     Phrase,
     Text,
     about_servers,
@@ -36,6 +37,13 @@ class Clause:
     template: str
     values: Mapping[str, object] = attrs.Factory(dict)
     changes: tuple[Change, ...] = ()
+    events: tuple[int, ...] = ()
+    """In a wave, the numbers of the events that the clause tells."""
+
+    @property
+    def key(self) -> tuple[str, ...]:
+        """A value that is equal for clauses that say the same about different servers."""
+        return self.template, *map(str, self.values.values())
 
 
 def finished(text: Text, *changes: Change) -> Clause:
@@ -47,10 +55,11 @@ def shared(clauses: Iterable[Clause]) -> list[Clause]:
     """Merge the clauses that say the same about different servers."""
     groups: dict[tuple[str, ...], Clause] = {}
     for clause in clauses:
-        key = clause.template, *map(str, clause.values.values())
+        key = clause.key
         if (known := groups.setdefault(key, clause)) is not clause:
             who = tuple({*known.who, *clause.who})
-            groups[key] = Clause(who, known.template, known.values, known.changes + clause.changes)
+            changes, events = known.changes + clause.changes, known.events + clause.events
+            groups[key] = Clause(who, known.template, known.values, changes, events)
     return [*groups.values()]
 
 
@@ -133,8 +142,8 @@ def join_clauses(texts: Sequence[Text]) -> Phrase:
 
 
 def subject_name(text: Text) -> Phrase | None:
-    """Return the name or the list of names with which a text begins, or None."""
-    if isinstance(text, str) or not text.parts:
+    """Return the name or the list of names with which a text begins, or None. “S2's” is no subject."""
+    if isinstance(text, str) or not text.parts or POSSESSIVE in text.parts[1:2]:
         return None
     return text if text.kind in (NAME, NAMES) else subject_name(text.parts[0])
 

@@ -217,6 +217,17 @@ def skipped_repeats(change: Change, moment: Moment) -> list[int]:
     return [entry.index for entry in change.entries if entry.index in skipped]
 
 
+def read_count(change: Change, moment: Moment) -> Phrase:
+    """Return a clause about the servers that have confirmed a leader for a read, unless this is unknown or secret."""
+    count = _decided(change, moment, Counted.READ)
+    if count is None or moment.secrecy.hides_conclusions or has_secret_bug(_after(change, moment)):
+        return NOTHING_SAID
+    if not (count.is_reached and count.needs_majority and len(count.agreed) > 1):
+        return NOTHING_SAID
+    servers = moment.naming.mentions(count.agreed)
+    return say("a <majority> ({servers}) had confirmed its <leadership>", servers=servers)
+
+
 def commit_count(change: Change, moment: Moment) -> Phrase:
     """Return a clause about the copies that a leader has counted, or nothing if they are unknown or secret."""
     count, because, names = (

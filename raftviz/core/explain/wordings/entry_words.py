@@ -14,26 +14,32 @@ MOST_NAMED = 2
 _MOST_WITH_BOOKINGS = 4
 
 
-def entries_words(entries: Sequence[Entry]) -> Phrase:
-    """Return entries in a few words: “x=1 and y=2”, “x=1 (#2) and x=1 (#3)” or “5 entries”."""
+def entries_words(entries: Sequence[Entry], namesakes: Sequence[Entry] = ()) -> Phrase:
+    """Return entries in a few words: “x=1 and y=2”, “x=1 (#2) and x=1 (#3)” or “5 entries”.
+
+    An entry also gets its index if it could be taken for one of the ``namesakes``.
+    """
     if len(entries) > MOST_NAMED:
         return about_entries(f"{len(entries):,} entries", entries[0].index, entries[-1].index)
-    names = [*map(_entry_words, entries)]
+    names = [*map(_entry_words, (*entries, *namesakes))]
     return enumerated(
         _naming(f"{name} (#{entry.index})" if names.count(name) > 1 else name, entry)
-        for entry, name in zip(entries, names, strict=True)
+        for entry, name in zip(entries, names, strict=False)
     )
 
 
-def distinct_entries_words(entries: Sequence[Entry], term: int = 0) -> Phrase:
+def distinct_entries_words(
+    entries: Sequence[Entry], term: int = 0, others: Sequence[Entry] = ()
+) -> Phrase:
     """Like ``entries_words``, but give the indexes of many entries, and of no-ops from before this term."""
     few = entries if len(entries) <= _MOST_WITH_BOOKINGS else ()
     bookings = {name: entry for entry in few if (name := passenger_of(entry.text))}
-    if len(bookings) == len(entries) > 1:
+    commands = [entry.text for entry in few if entry.command]
+    namesakes = [other for other in others if other.text in commands and other not in few]
+    if len(bookings) == len(entries) > 1 and not namesakes:
         names = (_naming(for_display(name), entry) for name, entry in bookings.items())
         return say("the bookings of {passengers}", passengers=enumerated(names))
-    commands = [entry.text for entry in few if entry.command]
-    is_ambiguous = len({*commands}) < len(commands)
+    is_ambiguous = len({*commands}) < len(commands) + len(namesakes)
     if len(entries) > MOST_NAMED and (is_ambiguous or not bookings):
         first, last = entries[0].index, entries[-1].index
         has_gaps = last - first >= len(entries)
@@ -43,7 +49,7 @@ def distinct_entries_words(entries: Sequence[Entry], term: int = 0) -> Phrase:
             else about_entries(f"entries {first}–{last}", first, last)
         )
     if is_ambiguous:
-        return entries_words(entries)
+        return entries_words(entries, namesakes)
     return enumerated(_naming(_distinct_words(entry, term), entry) for entry in entries)
 
 

@@ -21,15 +21,17 @@ _SEARCHED_EVENTS = 300
 
 
 def sent_clauses(moment: Moment) -> Iterator[Clause]:
-    """Yield what a leader has sent in the last event, without the requests that change only a timer."""
+    """Yield what a leader has sent in the last event, without heartbeats if they all change only timers."""
     record = moment.branch[moment.count - 1]
+    heartbeats: list[Flight] = []
+    tells_heartbeats = False
     for flight in sorted(record.flights, key=lambda flight: not carries_data(flight.message)):
         request = flight.message
         if not isinstance(request, AppendEntriesRequest | InstallSnapshotRequest):
             continue
         if not (matters(flight, moment) or is_repeated(flight, moment.branch)):
-            continue
-        if record.has(why.SEND_HEARTBEAT) and _was_sent_before(flight, moment):
+            heartbeats += [] if carries_data(request) else [flight]
+        elif record.has(why.SEND_HEARTBEAT) and _was_sent_before(flight, moment):
             resend = Change(Kind.RESEND, moment.count - 1, record, (record.part,))
             yield attrs.evolve(retry_clause(flight, moment), changes=(resend,))
         elif isinstance(request, InstallSnapshotRequest):
@@ -37,9 +39,13 @@ def sent_clauses(moment: Moment) -> Iterator[Clause]:
             yield _sent(template, flight, moment)
         elif request.entries:
             yield _sent("{sender} sent {entries} to {me}", flight, moment)
+        elif announcement := announced_commit(flight, moment):
+            yield announcement
         else:
-            announcement = announced_commit(flight, moment)
-            yield announcement or _sent("{sender} sent a <heartbeat> to {me}", flight, moment)
+            heartbeats.append(flight)
+            tells_heartbeats = True
+    for flight in heartbeats if tells_heartbeats else ():
+        yield _sent("{sender} sent a <heartbeat> to {me}", flight, moment)
 
 
 def retry_clause(flight: Flight, moment: Moment) -> Clause:

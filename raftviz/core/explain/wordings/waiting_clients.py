@@ -20,6 +20,7 @@ IS_PAUSED = "{clients} {wait} at {server}, which is paused."
 DISK_FULL = "{clients} {wait} at {server}, whose disk is full."
 CUT_OFF = "{clients} {wait} at {server}, which reaches too few servers."
 DEPOSED = "{clients} {wait} at {server}, which is no longer the leader."
+DELETED = "{clients} {wait} at {server}, whose log no longer contains the {request}."
 HELD = "{clients} {wait} at {server}, because a message is held."
 LOST = "{clients} {wait} at {server}, because a request or its response was lost."
 RESPONSE_LOST = "{clients} {wait}, because the response from {server} was lost."
@@ -29,7 +30,7 @@ _MOST_NAMES = 4
 """A sentence counts the clients if it would have to name more than this number."""
 
 _SEARCHED_ENTRIES, _SEARCHED_EVENTS = 50, 500
-"""A lost response is searched only this far after its request, because each frame asks for it."""
+"""An entry or a lost response is searched only this far after its request, because each frame asks for it."""
 
 
 def waiting_note(moment: Moment) -> str:
@@ -92,9 +93,13 @@ def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
     """Return why a running server sends no response."""
     server, command, history = host.server, operation.command, moment.history
     sent = moment.branch.last_change(command.client, moment.count) or 0
+    while sent and not moment.branch[sent].flights:  # A client also changes without sending.
+        sent = moment.branch.last_change(command.client, sent) or 0
     before = history.host_at(moment.branch, host.id, sent).server
     if _has_applied(before, server, operation) and _is_response_lost(moment, operation, sent):
         return RESPONSE_LOST
+    if _has_deleted(moment, server, operation, sent):
+        return DELETED
     leads = isinstance(server.role, Leader)
     if not leads and isinstance(before.role, Leader):
         return DEPOSED
@@ -115,6 +120,18 @@ def _has_applied(before: Server, server: Server, operation: Operation) -> bool:
     entries = server.log.slice(before.last_applied + 1, last)
     client = operation.command.client
     return any(entry.command and entry.command.client == client for entry in entries)
+
+
+def _has_deleted(moment: Moment, server: Server, operation: Operation, sent: int) -> bool:
+    """Return whether a server has appended a command after the event ``sent``, and no longer has this entry."""
+    for record in moment.branch.records(sent, min(moment.count, sent + _SEARCHED_EVENTS)):
+        if record.part == server.id and isinstance(record.after, Host):
+            log = record.after.server.log
+            for entry in log.slice(log.last_index, log.last_index):
+                if entry.command == operation.command:
+                    is_compacted = entry.index < server.log.snapshot_index
+                    return not is_compacted and server.log.term_at(entry.index) != entry.term
+    return False
 
 
 def _is_response_lost(moment: Moment, operation: Operation, sent: int) -> bool:

@@ -76,7 +76,7 @@ class ExplainedEventFollower(QObject):
     @property
     def moment(self) -> Moment:
         """The state of the simulation after the explained event."""
-        return (self.point.explained if self._rest else None) or self._held_moment
+        return self.point.explained or self._held_moment
 
     @property
     def point(self) -> StagePoint:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QLabel
 
 from raftviz.core.explain.captions.point import StagePoint
 from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
-from raftviz.core.explain.events.outcomes import explained_count, protection_note, silence
+from raftviz.core.explain.events.outcomes import protection_note, silence
 from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.explain.wordings.waiting_clients import waiting_note
 from raftviz.core.session.moves import rests
@@ -18,7 +18,7 @@ from raftviz.core.session.news import age_us
 from raftviz.core.session.steps import last_step
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
-from raftviz.raft.reasons import Explanation, cited_sections
+from raftviz.raft.reasons import Explanation, Reason, cited_sections
 from raftviz.raft.sentences import NOTHING_SAID, as_phrase, split_reason
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.wide_text import SENTENCE_END
@@ -178,16 +178,14 @@ class Caption(QFrame):
         )
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
-        self._decision = _decision_at(moment) if moment else None
-        if moment and self._decision:
-            server = moment.branch[explained_count(moment) - 1].part
-            self.steps.prefix = decider_prefix(
-                server, told.phrase, moment.naming, has_several_actors=point.has_several_actors
-            )
+        self._decision = _decision_at(moment, told.reason) if moment else None
+        if moment and self._decision and (event := point.event) is not None:
+            server = moment.branch[event].part
+            self.steps.prefix = decider_prefix(server, told.phrase, moment.naming)
         if self._has_caption:
             self._silence = ""
         self.sentence, self._lines = told.sentence, told.lines
-        self._told = moment if told.sentence else None
+        self._told = point.newest if told.sentence else None
         self._say()
         self.point_shown.emit(point)
 
@@ -365,7 +363,7 @@ def _age_text(old_us: int) -> str:
     return f"{old_us // US_PER_MS} ms ago" if old_us >= US_PER_MS else ""
 
 
-def _decision_at(moment: Moment) -> Decision | None:
+def _decision_at(moment: Moment, reason: Reason | None) -> Decision | None:
     # Most decisions compare terms.
     if not moment.count or not moment.secrecy.shows_terms or moment.secrecy.hides_cluster:
         return None
@@ -373,7 +371,7 @@ def _decision_at(moment: Moment) -> Decision | None:
         if rests(moment):
             return None
         moment = last_step(moment)
-    return decision_at(moment)
+    return decision_at(moment, reason)
 
 
 def sections(because: tuple[Explanation, ...]) -> str:

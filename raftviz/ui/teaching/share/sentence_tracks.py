@@ -121,12 +121,12 @@ class SentenceTracks:
             and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
         }
         mains = {
-            main.count: main
+            main.count: (main, point.headline.reason)
             for count, point in self._points.items()
             if point and (main := point.explained) and self._wave_has_steps(count, main)
         }
         # ``notable_decision`` omits heartbeats, but in a wave they are news.
-        self._wave_steps = {count: decision_at(main) for count, main in mains.items()}
+        self._wave_steps = {count: decision_at(*main) for count, main in mains.items()}
 
     def _wave_has_steps(self, count: int, main: Moment) -> bool:
         is_first = count == self._stretch.start.count
@@ -191,7 +191,7 @@ class SentenceTracks:
         _, (level, _, _, section, details, check, _) = self._about(
             explained, [told.violation] if told.violation else [], has_steps=True
         )
-        steps = self._steps(explained, told, point) if check else (0, 0)
+        steps = self._steps(explained, told) if check else (0, 0)
         return {
             "told": max(0, explained.count - self._stretch.start.count),
             "texts": (level, *lines, section, details, *steps),
@@ -252,13 +252,13 @@ class SentenceTracks:
     def _about_wave(self, wave: StagePoint, moment: Moment) -> tuple[Headline, _Texts]:
         main = wave.explained or moment
         has_steps = self._wave_has_steps(moment.count, main)
-        told, texts = self._numbered(wave.headline, main, wave, has_steps=has_steps)
+        told, texts = self._numbered(wave.headline, main, has_steps=has_steps)
         if moment.last and main is not moment and not told.is_violation:
             texts = (notability(moment.last), *texts[1:])
         return told, texts
 
     def _numbered(
-        self, told: Headline, moment: Moment, wave: StagePoint | None = None, *, has_steps: bool
+        self, told: Headline, moment: Moment, *, has_steps: bool
     ) -> tuple[Headline, _Texts]:
         """Store a sentence together with the reasons of the last event before a moment."""
         secrecy, number = moment.secrecy, self._texts.number
@@ -278,20 +278,17 @@ class SentenceTracks:
             *(number(str(line)) for line in told.lines),
             number(told.section),
             number(str(details)),
-            *(self._steps(moment, told, wave) if has_steps and last else (0, 0)),
+            *(self._steps(moment, told) if has_steps and last else (0, 0)),
         )
 
-    def _steps(
-        self, moment: Moment, told: Headline, point: StagePoint | None = None
-    ) -> tuple[int, int]:
+    def _steps(self, moment: Moment, told: Headline) -> tuple[int, int]:
         """Return the numbers of the check that has decided, and of its outcome."""
         is_known = moment.count in self._wave_steps
         decision = self._wave_steps[moment.count] if is_known else notable_decision(moment)
         if decision is None or (check := decision.check) is None:
             return 0, 0
         server = moment.branch[moment.count - 1].part
-        has_several = point is not None and point.has_several_actors
-        prefix = decider_prefix(server, told.phrase, moment.naming, has_several_actors=has_several)
+        prefix = decider_prefix(server, told.phrase, moment.naming)
         outcome = decision.outcome and f" {ARROW}{decision.outcome}"
         return self._texts.number(prefix + check.text), self._texts.number(outcome)
 

@@ -46,7 +46,7 @@ class WaveTracks:
         point = wave_point(wave, violated)
         main = point.explained or moment
         self._since_main[count] = min(count, moment.count - main.count)
-        self._is_current[count] = int(not age_us(main, moment))
+        self._is_current[count] = int(not age_us(point.newest or moment, moment))
         return point
 
     def _wave_until(self, moment: Moment) -> Wave | None:
