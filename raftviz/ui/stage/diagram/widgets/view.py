@@ -22,7 +22,8 @@ from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.drawing.words import item_name, item_reason
+from raftviz.ui.stage.diagram.drawing.words import explained_event, item_name, item_reason
+from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
@@ -43,6 +44,7 @@ _WIDER = 1.5, 3
 
 _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
+_ENTER = _Key.Key_Return, _Key.Key_Enter
 _ENDS: dict[int, int] = {_Key.Key_Home: 0, _Key.Key_End: -1}
 
 
@@ -54,6 +56,9 @@ class DiagramView(QWidget):
 
     section_pointed = Signal(int)
     """Emitted with the number of the sentence in whose column the pointer or the selection is, or with 0."""
+
+    event_chosen = Signal(int)
+    """Emitted with the event of the mark or arrow on which the user has clicked or pressed Enter."""
 
     def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
         super().__init__()
@@ -70,7 +75,8 @@ class DiagramView(QWidget):
         self._selected_key: object = None
         self._marked_section = self._pointed_section = 0
         self._bar = QScrollBar(Qt.Orientation.Vertical, self)
-        self._side_bar = QScrollBar(Qt.Orientation.Horizontal, self, maximum=0)
+        self._side_bar = QScrollBar(Qt.Orientation.Horizontal, self)
+        self._side_bar.setMaximum(0)
         for bar in (self._bar, self._side_bar):
             bar.hide()
             bar.valueChanged.connect(self._scrolled)
@@ -88,7 +94,7 @@ class DiagramView(QWidget):
         """Show the diagrams of one or two scopes. If only ``present`` changes, the diagram grows and nothing moves."""
         self._present = present
         if [*scopes] != [draft.scope for draft in self._drafts]:
-            self._drafts, self._sheet = [*map(DiagramDraft, scopes)], None
+            self._drafts, self._sheet = [*map(draft_of, scopes)], None
             self._bar.hide()
             self.select(None)
         self.update()
@@ -145,10 +151,11 @@ class DiagramView(QWidget):
         self._widen(width, height - bar_width)
 
     def _widen(self, width: int, height: float) -> None:
-        """Let two endings scroll sideways instead of beginning later, because they begin with the decision."""
+        """Let two endings or an answer scroll sideways, because they begin with the decision or the root."""
         assert self._sheet is not None
         scope, bar = self._drafts[0].scope, self._side_bar
-        if scope.other_end and scope.stops and self._sheet.is_cut:
+        are_endings_cut = scope.other_end and scope.stops and self._sheet.is_cut
+        if are_endings_cut or (scope.cited and not self._sheet.panels):
             sheets = (
                 lay_out(self._drafts, factor * width, height, self._sizes, self._only)
                 for factor in _WIDER
@@ -192,6 +199,10 @@ class DiagramView(QWidget):
             least = ceil(box.x + box.w - self.width())
             self._side_bar.setValue(min(max(self._side_bar.value(), least), int(box.x)))
             say_selected(self, target.key)
+
+    def _choose(self, target: DiagramTarget | None) -> None:
+        if target and not target.is_gap:
+            self.event_chosen.emit(explained_event(target.item, target.now))
 
     def _point_at(self, section: int) -> None:
         if not section and (selected := self.selected):
@@ -250,6 +261,8 @@ class DiagramView(QWidget):
             position = self._bar.value()
             self.select(target)
             self._bar.setValue(position)  # The target stays under the pointer.
+            if event.position().y() <= self._row_top:
+                self._choose(target)
         event.setAccepted(target is not None)
 
     @guarded
@@ -287,6 +300,8 @@ class DiagramView(QWidget):
             return False
         if key in (_Key.Key_Down, _Key.Key_Up):
             return bool(self.targets)
+        if key in _ENTER:  # Beside other diagrams, Enter continues a lesson.
+            return bool((selected := self.selected) and selected.scope.cited)
         return key in (*_STEPS, *_ENDS, _Key.Key_Escape) and self.selected is not None
 
     @guarded
@@ -297,6 +312,8 @@ class DiagramView(QWidget):
         key, targets = original_key(event)[0], self.targets
         if key == _Key.Key_Escape:
             self.select(None)
+        elif key in _ENTER:
+            self._choose(self.selected)
         elif key in _ENDS:
             self.select(targets[_ENDS[key]])
         elif selected := self.selected:
