@@ -122,6 +122,14 @@ class PickedField:
     of: Address = 0
 
 
+@attrs.frozen
+class PickedValue:
+    """A value in the state machine of a server, by its key or seat."""
+
+    server: int
+    key: str
+
+
 Picked = (
     PickedServer
     | PickedMessage
@@ -135,7 +143,7 @@ Picked = (
 """Any object that users can select in a panel."""
 
 
-Subject = Picked | PickedEvent | PickedViolation | PickedField
+Subject = Picked | PickedEvent | PickedViolation | PickedField | PickedValue
 """Anything that *Why?* can explain."""
 
 

@@ -29,7 +29,7 @@ class PartField:
     - ``label``: the name that users read. Usually, it is the same as ``name``.
     - ``text``: returns the value as users read it, with the names of the servers. It is None if the type
       of the value determines the text.
-    - ``fact``: the kind of fact (see ``core/explain/causes/fact_index.py``) that says which event set the value.
+    - ``fact``: the kind of fact (see ``core/explain/causes/causality_index.py``) that says which event set the value.
     - ``unknown``: the name in ``Host.unknown`` if a recording does not contain the value.
     - ``shown``: whether *Selection* shows the value in a row of its own if it is neither 0 nor empty.
       *Selection* always shows the most important fields.

@@ -16,7 +16,7 @@ from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
 
 if TYPE_CHECKING:
     from raftviz.core.explain.history.chronicle_lines import ChronicleLine
-    from raftviz.core.explain.pages.page import ExplanationPage, PageLink
+
 
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
@@ -93,37 +93,17 @@ def _bare_event(record: Record, moment: Moment) -> Phrase:
     return event_sentence(record, moment.naming).without("terms")
 
 
-def shown_text(text: Text, moment: Moment) -> str:
-    """Return a phrase as text. If a lesson hides terms or servers, omit the parts that need them."""
+def shown_phrase(text: Text, moment: Moment) -> Phrase:
+    """If a lesson hides terms or servers, omit the parts of a text that need them."""
     phrase = moment.naming.renamed(text)
     if not moment.secrecy.shows("other_servers"):
         phrase = phrase.without("other_servers")
-    return str(phrase.without("terms") if moment.secrecy.precedes_terms else phrase)
+    return phrase.without("terms") if moment.secrecy.precedes_terms else phrase
 
 
-def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
-    """Return an explanation as text. If a lesson hides terms, omit the parts that need them."""
-    hides_terms = moment.secrecy.precedes_terms
-
-    def plain(text: Text) -> str:
-        return shown_text(text, moment) if hides_terms else str(moment.naming.renamed(text))
-
-    def whole(text: Text) -> str:
-        return plain(_whole_without_terms(text) if hides_terms else text)
-
-    def links(old: "tuple[PageLink, ...]") -> "tuple[PageLink, ...]":
-        new = (attrs.evolve(link, words=plain(link.words), about=whole(link.about)) for link in old)
-        return tuple(link for link in new if link.words or not hides_terms)
-
-    reasons = (attrs.evolve(reason, sentence=plain(reason.sentence)) for reason in page.reasons)
-    return attrs.evolve(
-        page,
-        title=plain(page.title) or LATER_LESSON,
-        about=whole(page.about),
-        reasons=tuple(reason for reason in reasons if reason.sentence or not hides_terms),
-        causes=links(page.causes),
-        effects=links(page.effects),
-    )
+def shown_text(text: Text, moment: Moment) -> str:
+    """Return ``shown_phrase`` as text."""
+    return str(shown_phrase(text, moment))
 
 
 def shown_chronicle(lines: "list[ChronicleLine]", moment: Moment) -> "list[ChronicleLine]":

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.causes.fact_index import LEADER, STATUSES, EventFacts
+from raftviz.core.explain.causes.causality_index import LEADER, STATUSES, CausalityIndex
 from raftviz.core.explain.findings.guarantees import has_secret_bug
 from raftviz.core.explain.wordings.event_text import entry_content
 from raftviz.core.sim.events import Delivered, Event, Lost
@@ -60,7 +60,7 @@ class CauseLookup:
     return -1.
     """
 
-    past: EventFacts
+    past: CausalityIndex
     number: int
     record: Record
 
@@ -134,7 +134,7 @@ class CauseLookup:
     def last_change(self, fact: str, server: Address, before: int) -> int:
         """Return the last event in which a fact about a server changed.
 
-        For example, ``fact`` is "term", "vote" or "role". ``fact_index`` contains all facts.
+        For example, ``fact`` is "term", "vote" or "role". ``causality_index`` contains all facts.
         """
         found = self.past.facts.last((fact, server), before)
         return found[0] if found else -1
@@ -232,8 +232,7 @@ class CauseLookup:
 
         The latest event comes first.
         """
-        for event, sender in self.past.facts.backwards(("lost", target), self.number):
+        for event, _ in self.past.facts.backwards(("lost", source, target), self.number):
             if event <= since:
                 return
-            if sender == source:
-                yield event
+            yield event

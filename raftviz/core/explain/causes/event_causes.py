@@ -13,8 +13,8 @@ from raftviz.core.explain.causes import election_causes as elections
 from raftviz.core.explain.causes import extension_causes as extensions
 from raftviz.core.explain.causes import message_causes as messages
 from raftviz.core.explain.causes import replication_causes as replication
+from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
-from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.wordings.clauses import join_clauses
 from raftviz.core.explain.wordings.event_text import message_words, timer_words
@@ -28,11 +28,8 @@ _Maker = Callable[[CauseLookup, ExplanationValues], Iterator[Cause]]
 
 _MAKERS: dict[Reason, _Maker] = {**elections.MAKERS, **replication.MAKERS, **extensions.MAKERS}
 
-_EXPLAINED_IDS = frozenset(reason.id for reason in _MAKERS)
-"""The ids of all reasons in ``_MAKERS``. Looking up an id is faster than looking up a reason."""
 
-
-def causes_of(past: EventFacts, number: int, record: Record) -> list[Cause]:
+def causes_of(past: CausalityIndex, number: int, record: Record) -> list[Cause]:
     """Return the causes of an event.
 
     If one earlier event made several rules apply, the list contains this earlier event only once.
@@ -53,36 +50,6 @@ def causes_of(past: EventFacts, number: int, record: Record) -> list[Cause]:
     if direct is not None and direct.event not in found:
         links.append(direct)
     return links + without_event
-
-
-def single_cause(past: EventFacts, number: int, record: Record) -> int | None:
-    """Return the number of the event's only cause. If there may be several causes, return None.
-
-    Most events have only one cause. This quick test halves the time to find the causes in a long
-    history.
-    """
-    event = record.event
-    if type(event) is Delivered:
-        if (
-            event.waits
-            or past.facts.last(("changed in flight", event.flight.id), number) is not None
-        ):
-            return None
-        if number and type(past.branch[number - 1].event) is Acted:
-            return None
-    elif type(event) is not Wrote:
-        return None
-    for because in record.because:
-        if because.reason.id in _EXPLAINED_IDS:
-            return None
-    after, before = record.after, record.before
-    if (
-        isinstance(after, Host)
-        and isinstance(before, Host)
-        and (after.server.last_applied != before.server.last_applied)
-    ):
-        return None
-    return record.cause if record.cause >= 0 else None
 
 
 def _causes_of_reasons(lookup: CauseLookup) -> Iterator[Cause]:

@@ -73,11 +73,22 @@ def _lost(lookup: CauseLookup, flight: Flight, why: str) -> Iterator[Cause]:
         yield from lookup.stop_of(flight.target)
     elif why == "cut":
         event = _cut_since(lookup, flight)
-        action = lookup.past.branch[event].event if event >= 0 else None
-        is_partition = isinstance(action, Acted) and isinstance(action.act, acts.Partition)
-        yield Cause(event, _WORDS[acts.Partition if is_partition else acts.Cut])
+        yield Cause(event, _cut_words(lookup, flight, event))
     elif why == "loss":
         yield from _random_loss(lookup, flight)
+
+
+def _cut_words(lookup: CauseLookup, flight: Flight, event: int) -> Text:
+    """Name the link or the sides of the partition that an action has made."""
+    network = lookup.past.history.network_at(lookup.past.branch, event + 1)
+    action, ends = lookup.event_at(event), {flight.source, flight.target}
+    sides = [lookup.naming.mentions(side) for side in network.groups if side & ends]
+    if isinstance(action, Acted) and isinstance(action.act, acts.Partition):
+        if not sides[1:]:
+            return _WORDS[acts.Partition]
+        return say("a partition separated {first} from {second}", first=sides[0], second=sides[1])
+    template = "the link from {source} to {target} was cut"
+    return lookup.say(template, source=flight.source, target=flight.target)
 
 
 def _cut_since(lookup: CauseLookup, flight: Flight) -> int:

@@ -1,12 +1,12 @@
 """Find the event that explains a selected field, log entry, message or vote."""
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.fact_index import Key
+from raftviz.core.explain.causes.causality_index import CausalityIndex, Key
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.session.selection import (
     PickedEntry,
     PickedField,
     PickedMessage,
+    PickedValue,
     PickedVote,
     Subject,
 )
@@ -27,8 +27,25 @@ def event_of(causality: CausalityIndex, moment: Moment, picked: Subject) -> int 
             return _of_entry(causality, moment, picked)
         case PickedMessage(flight_id=flight_id):
             return _of_message(moment, flight_id)
+        case PickedValue():
+            return _of_value(causality, moment, picked)
         case PickedVote():
             return _of_vote(causality, moment, picked)
+    return None
+
+
+def _of_value(causality: CausalityIndex, moment: Moment, picked: PickedValue) -> int | None:
+    """Return the event in which an entry or a snapshot gave a value to a state machine."""
+
+    def value_at(count: int) -> str | None:
+        host = moment.history.host_at(moment.branch, picked.server, count)
+        return host.server.replica.values.get(picked.key)
+
+    value = value_at(moment.count)
+    for key in (("value", picked.server, picked.key), ("snapshot", picked.server)):
+        fact = causality.facts.last(key, moment.count)
+        if fact and value is not None and value_at(fact[0]) != value == value_at(fact[0] + 1):
+            return fact[0]
     return None
 
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from itertools import islice
 
+from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.cause_lookup import Cause
-from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.explain.decisions.decision_replay import replay_decision
 from raftviz.core.explain.wordings.setting_text import differences_at
 from raftviz.core.sim.clients.client import DONE
@@ -40,7 +40,7 @@ _BY_REASON = {
 """For some reasons, the option that leads to the reason."""
 
 
-def setting_causes(past: EventFacts, number: int) -> list[Cause]:
+def setting_causes(past: CausalityIndex, number: int) -> list[Cause]:
     """Return the differences of single servers that influenced an event, with the actions that made them."""
     history, found = past.history, {}
     for server, settings, event in _suspects(past, number):
@@ -55,12 +55,12 @@ def setting_causes(past: EventFacts, number: int) -> list[Cause]:
     return list(found.values())
 
 
-def _suspects(past: EventFacts, number: int) -> Iterator[_Suspect]:
+def _suspects(past: CausalityIndex, number: int) -> Iterator[_Suspect]:
     record = past.branch[number]
     before, after, me = record.before, record.after, record.part
     if isinstance(before, Host) and isinstance(after, Host):
         options = (_BY_REASON.get(because.reason, "") for because in record.because)
-        yield me, (*options, *_effective_bugs(past, number)), number
+        yield me, (*options, *effective_bugs(past, number)), number
         if isinstance(record.event, TimedOut) and not isinstance(before.server.role, Leader):
             yield from _silent_leader(past, number, before)
     if isinstance(record.event, Lost):
@@ -76,7 +76,7 @@ def _suspects(past: EventFacts, number: int) -> Iterator[_Suspect]:
             yield from _delays(earlier)
 
 
-def _chain(past: EventFacts, number: int) -> Iterator[int]:
+def _chain(past: CausalityIndex, number: int) -> Iterator[int]:
     """Yield an event and its direct causes, back to the timer or the request with which they began."""
     while True:
         record = past.branch[number]
@@ -105,7 +105,7 @@ def _delays(record: Record) -> Iterator[_Suspect]:
             yield server, ("heartbeat_us" if leads else "election_timeout_us", "clock"), began + 1
 
 
-def _silent_leader(past: EventFacts, number: int, follower: Host) -> Iterator[_Suspect]:
+def _silent_leader(past: CausalityIndex, number: int, follower: Host) -> Iterator[_Suspect]:
     """If a running leader sent no heartbeat in time, yield the settings that can be the reason."""
     leader = follower.server.leader_id
     if leader in past.history.servers_at(past.branch, number):
@@ -117,7 +117,7 @@ def _silent_leader(past: EventFacts, number: int, follower: Host) -> Iterator[_S
                 yield from ((end, ("latency_us", "loss"), number) for end in (leader, follower.id))
 
 
-def _effective_bugs(past: EventFacts, number: int) -> list[str]:
+def effective_bugs(past: CausalityIndex, number: int) -> list[str]:
     """Return the bugs that would change a decision of this event, if the server has them."""
     moment = Moment(past.history, past.branch, number + 1, past.branch[number].time_us)
     replay = replay_decision(moment) if moment.variants else None
@@ -129,12 +129,14 @@ def _effective_bugs(past: EventFacts, number: int) -> list[str]:
     return [name for name in moment.variants if variant_named(name).changed_rules & changed]
 
 
-def _differences_before(past: EventFacts, event: int, server: int) -> tuple[SettingDifference, ...]:
+def _differences_before(
+    past: CausalityIndex, event: int, server: int
+) -> tuple[SettingDifference, ...]:
     moment = Moment(past.history, past.branch, event, past.branch.time_at(max(0, event)))
     return differences_at(moment, server)
 
 
-def _origin(past: EventFacts, server: int, difference: SettingDifference, before: int) -> int:
+def _origin(past: CausalityIndex, server: int, difference: SettingDifference, before: int) -> int:
     """Return the action since which a server has a difference, or -1."""
     for event, _ in past.facts.backwards("network", before):
         if difference not in _differences_before(past, event, server):

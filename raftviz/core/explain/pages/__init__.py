@@ -1,1 +1,1 @@
-"""The pages of *History*, about events and violations."""
+"""The answers of the page *Why?*."""

@@ -3,9 +3,7 @@
 import attrs
 
 from raftviz.core.properties.properties import Violation
-from raftviz.raft.sentences import Phrase
-
-MOST_SENTENCES = 3
+from raftviz.raft.sentences import NOTHING_SAID, Phrase
 
 
 @attrs.frozen
@@ -15,8 +13,11 @@ class WhySentence:
     A sentence about the initial or the present state has no events.
     """
 
-    text: Phrase
+    text: Phrase = NOTHING_SAID
     events: tuple[int, ...] = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.text)
 
 
 @attrs.frozen

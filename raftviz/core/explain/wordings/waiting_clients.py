@@ -43,15 +43,16 @@ def waiting_note(moment: Moment) -> str:
     )
     if not is_settled:
         clients = [client for client in clients if why_waiting(moment, client) == RESPONSE_LOST]
-    return _reasons_of(moment, clients)
+    return reasons_of_clients(moment, clients)
 
 
 def waiting_reasons(moment: Moment) -> str:
     """In free play, return one sentence for all clients that wait at the same server for the same reason."""
-    return _reasons_of(moment, moment.state.clients.values())
+    return reasons_of_clients(moment, moment.state.clients.values())
 
 
-def _reasons_of(moment: Moment, clients: Iterable[Client]) -> str:
+def reasons_of_clients(moment: Moment, clients: Iterable[Client]) -> str:
+    """Return ``waiting_reasons`` for these clients."""
     secrecy = moment.secrecy
     if not moment.is_free_play or secrecy.hides_cluster or not secrecy.shows_outlook:
         return ""

@@ -12,9 +12,9 @@ from typing import Any
 import attrs
 from PySide6.QtGui import QFont
 
-from raftviz.core.explain.captions.hidden_ideas import shown_page, shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.captions.point import point_at
-from raftviz.core.explain.pages.page_builder import violation_page
+from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.glossary import plain_meaning
@@ -26,7 +26,6 @@ from raftviz.core.session.holds import GLANCE_S, LEAST_HOLD_S, SILENT_HOLD_S, WO
 from raftviz.core.session.milestones import Weight
 from raftviz.core.session.notability import Notability
 from raftviz.core.session.playback import SPEEDS, speed_text
-from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT
 from raftviz.core.session.stretch import Stretch
@@ -37,6 +36,7 @@ from raftviz.core.sim.host import UP
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
+from raftviz.raft.sentences import capitalized
 from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.model.cases import CaseQuestion
@@ -387,27 +387,30 @@ def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int,
     return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
 
 
+def _cause_link(stretch: Stretch, number: int, moment: Moment) -> tuple[str | int, ...]:
+    """Return what an event has done, and its place if the page contains it."""
+    words = shown_text(capitalized(outcome(moment.branch[number], moment.naming)), moment)
+    if number < stretch.start.count:
+        return (words,)
+    return words, *_place(stretch, stretch.moment(number + 1))
+
+
 def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, Any]]:
     """Yield the explanation of the first violation of each property."""
     first = {violation.property.name: violation for violation in reversed(stretch.violations)}
     firsts = sorted(first.values(), key=lambda violation: violation.event)
     for violation in firsts:
         moment = stretch.moment(violation.event + 1)
-        page = shown_page(violation_page(moment, PickedViolation(0), violation), moment)
         causes = [
-            (str(link.words), *_place(stretch, stretch.moment(link.target.number + 1)))
-            if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count
-            else (str(link.words),)
-            for link in page.causes
-            if link.target
+            _cause_link(stretch, number, moment)
+            for number in (violation.earlier, violation.event)
+            if number >= 0
         ]
+        title, guarantee = violation.heading, violation.property
         reasons = [
-            f"{reason.sentence} ({', '.join(reason.sections)})"
-            if reason.sections
-            else str(reason.sentence)
-            for reason in page.reasons[:2]
+            shown_text(violation.account, moment),
+            f"{shown_text(guarantee.meaning, moment)} ({guarantee.section})",
         ]
-        title = str(page.title)
         if secrecy.precedes_terms:
             secret = stretch.moment(moment.count, secrecy)
             title = f"{secrecy.property_name(violation.property.title)} is violated"

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.cause_lookup import CauseLookup
-from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -37,7 +37,7 @@ def why_scope(
 
 
 def event_scope(
-    facts: EventFacts, end: Moment, violations: Sequence[Violation] = ()
+    facts: CausalityIndex, end: Moment, violations: Sequence[Violation] = ()
 ) -> DiagramScope | None:
     """Return the scope for the last event before ``end``, which has caused these ``violations``.
 
@@ -49,7 +49,9 @@ def event_scope(
     return _scope(end, violations, {number, *_origins(facts, number)})
 
 
-def violation_scope(facts: EventFacts, end: Moment, violation: Violation) -> DiagramScope | None:
+def violation_scope(
+    facts: CausalityIndex, end: Moment, violation: Violation
+) -> DiagramScope | None:
     """Return the scope for a violation in the last event, with both contradicting events."""
     if end.secrecy.hides_harm or end.secrecy.hides_cluster:
         return None
@@ -68,12 +70,12 @@ def _scope(end: Moment, violations: Sequence[Violation], events: set[int]) -> Di
     )
 
 
-def _results(facts: EventFacts, number: int) -> list[Change]:
+def _results(facts: CausalityIndex, number: int) -> list[Change]:
     changes = changes_of(facts.branch[number], number)
     return [change for change in changes if change.kind in _RESULTS]
 
 
-def _origins(facts: EventFacts, number: int) -> Iterator[int]:
+def _origins(facts: CausalityIndex, number: int) -> Iterator[int]:
     """Yield where the entry of a commit or a deletion came from, and the win of a leader that has prevailed."""
     record = facts.branch[number]
     for change in _results(facts, number):
@@ -88,7 +90,7 @@ def _origins(facts: EventFacts, number: int) -> Iterator[int]:
                     yield win
 
 
-def _way_of(facts: EventFacts, entry: Entry, server: int, before: int) -> Iterator[int]:
+def _way_of(facts: CausalityIndex, entry: Entry, server: int, before: int) -> Iterator[int]:
     """Yield the events that brought an entry to a server, back to the leader that created it."""
     while (stored := facts.entry_event(server, entry.index, before, entry.term)) >= 0:
         yield stored
