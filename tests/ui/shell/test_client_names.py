@@ -23,7 +23,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.units import ms
 from raftviz.raft.addresses import Naming
-from raftviz.ui.panels.history.why_commands import open_history
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -116,7 +115,7 @@ def walked_texts(shared_window, run: str, steps: int = 2) -> Iterator[str]:
         yield from texts(window, random)
         violations = map(PickedViolation, range(len(person.session.violations)))
         explained = random.choice((PickedEvent(number), thing, *violations))
-        open_history(window.context).explanation.look_at(explained)
+        window.context.show_in_panel("why", explained)
         yield from texts(window, random)
 
 

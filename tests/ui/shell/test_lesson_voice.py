@@ -299,7 +299,7 @@ def test_a_bug_hunt_offers_the_reasons_of_a_harm(window, cause_harm) -> None:
     cause_harm(is_hunt=True)
     assert line(window).why.isVisible()
     line(window).why.click()
-    assert window.context.is_panel_shown("story")
+    assert window.context.arrangement.shown == ["lessons", "why"]
 
 
 @pytest.mark.long

@@ -13,7 +13,7 @@ from raftviz.core.sim.history import Branch, Record, Recording
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.widgets.indexed_panel import IndexedView
-from raftviz.ui.panels.history.explanation import Explanation
+from raftviz.ui.panels.why.page import WhyPage
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -71,7 +71,7 @@ def session() -> Session:
 
 @pytest.fixture
 def person(qtbot: QtBot, session: Session, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
-    for view in (IndexedView, Explanation):
+    for view in (IndexedView, WhyPage):
         monkeypatch.setattr(view, "SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.ui.stage.timeline.widget.SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.core.session.event_search._AT_ONCE", AT_ONCE)
@@ -112,7 +112,7 @@ def test_the_cause_of_a_value_is_found_in_small_parts(
     counter.skip_opening()
     person.window.controller.end()
     counter.run(lambda: person.window.context.show_in_panel("why", PickedField(2, "current_term")))
-    assert person.window.panels["story"].view.explanation.page is not None
+    assert person.window.panels["why"].view.answer is not None
     assert counter.most <= MOST_IN_A_TURN
 
 

@@ -3,20 +3,19 @@
 from itertools import combinations
 
 from PySide6.QtWidgets import QApplication
+from raftviz.core.explain.pages.page_builder import build_page
 
 from raftviz.core.explain.captions.point import event_point
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.findings.vote_states import votes_for
 from raftviz.core.explain.pages.navigation import subject_at
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session import selection
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.panels.history.deciding_rule import rule_html
-from raftviz.ui.panels.history.why_commands import open_history
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.panels.why.deciding_rule import rule_html
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tooltips import item_lines
 
@@ -70,8 +69,8 @@ def show_everything(window, moment, random):
     controller.set_level(random.choice(LEVELS))
     controller.select(random.choice([None, *selectable(moment)]))
     window.context.show_panel(PanelId.SELECTION)
-    open_history(window.context).follow_rules()
-    for panel in DRAWER:
+    window.context.show_panel(PanelId.DECIDING_RULE)
+    for panel in (PanelId.WHY, *DRAWER):
         window.context.show_panel(panel)
         QApplication.processEvents()
         assert panel in window.context.arrangement.shown

@@ -62,7 +62,7 @@ class Caption(QFrame):
     A click or Enter opens the full explanation. A click on the steps below the headline opens all steps.
     """
 
-    asked = Signal(bool)
+    asked = Signal()
     """Emitted when the user clicks the sentence. The argument says whether a property is violated.
     """
     word_wanted = Signal(str)
@@ -346,13 +346,13 @@ class Caption(QFrame):
         if self.steps.isVisible() and self.steps.geometry().contains(event.position().toPoint()):
             self.steps_wanted.emit()
         else:
-            self.asked.emit(bool(self.property("broken")))
+            self.asked.emit()
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Open the explanation with Enter."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and self._has_reason:
-            self.asked.emit(bool(self.property("broken")))
+            self.asked.emit()
         else:
             super().keyPressEvent(event)
 

@@ -7,9 +7,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
-from tests.ui.panels.history.listed import (
-    explanation,
-)
+from tests.ui.panels.why.opened import why_page
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 
@@ -26,8 +24,8 @@ def has_color(label: QLabel, color: str) -> bool:
 
 
 def reasons_of(person: Person) -> QLabel:
-    """Return the text of the explanation that has links to the glossary and to a rule."""
-    return explanation(person).label
+    """Return the text of the explanation that has a link to a rule."""
+    return why_page(person).rule
 
 
 @pytest.mark.long

@@ -11,10 +11,6 @@ def history(person):
     return person.window.panels["story"].view
 
 
-def explanation(person):
-    return history(person).explanation
-
-
 def rows(person, *kinds):
     """Return the rows of these kinds, or all rows."""
     return [row for row in history(person).list.rows if row.kind in (kinds or Kind)]
@@ -33,19 +29,11 @@ def focus(person, row):
 
 
 def click_row(person, row, part="text"):
-    """Click the text, the link or the arrow of a row."""
+    """Click the text, the link or “Why?” of a row."""
     QApplication.processEvents()
     listed = history(person).list
     at = listed.rows.index(row)
     listed.scrollToItem(listed.item(at))
-    box = listed.parts(at)[("text", "note", "link", "arrow").index(part)]
+    box = listed.parts(at)[("text", "note", "link", "why").index(part)]
     place = listed.visualItemRect(listed.item(at)).topLeft() + box.center()
     QTest.mouseClick(listed.viewport(), Qt.MouseButton.LeftButton, pos=place)
-
-
-def click_link(person, text):
-    """Follow the link with this text in the open explanation."""
-    label = explanation(person).label
-    before = label.text().split(f'">{text}</a>')
-    assert len(before) > 1, text
-    label.linkActivated.emit(before[0].rpartition('href="')[2])

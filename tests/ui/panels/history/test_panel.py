@@ -15,7 +15,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.panels.history.rows import Kind, mark_rows, move_rows
 from tests.core.session.sample_runs import ELECTED, played, shipped
-from tests.ui.panels.history.listed import click_row, explanation, focus, history, row_with, rows
+from tests.ui.panels.history.listed import click_row, focus, history, row_with, rows
+from tests.ui.panels.why.opened import is_why_open, why_page
 
 TWO_WRITES = ELECTED + "request x=1 to S1\nrun 100ms\nrequest y=2 to S1\nrun 100ms"
 BOARD = "raft 1\ncluster 3 no_op=off\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\ncopy S1 -> S2\n"
@@ -47,7 +48,7 @@ def test_a_selection_leaves_the_list_visible(person):
     assert person.window.context.is_panel_shown("story")
 
 
-@pytest.mark.parametrize("panel", ["why", "moves", "branches"])
+@pytest.mark.parametrize("panel", ["moves", "branches"])
 def test_the_id_of_a_merged_panel_opens_history(person, panel):
     assert person.window.context.open_panel(panel) is history(person)
 
@@ -63,7 +64,7 @@ def test_a_line_leads_to_its_moment_and_a_later_line_leads_back(person):
         click_row(person, line)
         assert person.window.controller.explained_moment.count == line.number + 1
         assert (lines(person), present(person)) == (before, line)
-        assert explanation(person).page is None
+        assert not is_why_open(person)
 
 
 def test_going_back_keeps_the_later_lines(person):
@@ -80,62 +81,41 @@ def test_the_list_does_not_tell_what_the_user_has_not_seen_yet(shared_window):
 
 
 def test_screen_readers_get_each_row(person):
-    click_row(person, lines(person)[1], "arrow")
     listed = history(person).list
     assert listed.count() == len(listed.rows)
     assert all(row.text in listed.item(at).text() for at, row in enumerate(listed.rows))
 
 
 @pytest.mark.slow
-def test_the_arrow_opens_and_closes_a_line_in_place(person):
-    before, cursor, line = rows(person), person.session.cursor, row_with(person, "won term 3")
-    click_row(person, line, "arrow")
-    assert explanation(person).page.subject == PickedEvent(line.number)
-    assert rows(person)[before.index(line) + 1].kind is Kind.REASON
-    assert person.session.cursor == cursor
-    click_row(person, line, "arrow")
-    assert rows(person) == before
+def test_why_on_a_line_explains_it_at_its_moment(person):
+    line = row_with(person, "won term 3")
+    click_row(person, line, "why")
+    assert why_page(person).answer.event == person.window.controller.subject_event == line.number
 
 
 @pytest.mark.slow
-def test_the_explanation_lies_on_its_row_while_the_list_scrolls(person):
-    click_row(person, row_with(person, "won term 3"), "arrow")
-    listed = history(person).list
-    item = listed.item(listed.open_row + 1)
-    for value in (0, 40, listed.verticalScrollBar().maximum()):
-        listed.verticalScrollBar().setValue(value)
-        QApplication.processEvents()
-        assert listed.visualItemRect(item).contains(explanation(person).geometry())
+def test_the_list_always_begins_with_a_whole_line(shared_window):
+    listed = history(shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 30))).list
+    QApplication.processEvents()
+    bar = listed.verticalScrollBar()
+    for value in (bar.value(), 1, 7, bar.maximum()):
+        bar.setValue(value)
+        assert listed.visualItemRect(listed.itemAt(1, 1)).top() == 0
 
 
-def test_enter_goes_to_a_line_and_then_opens_it(person):
+def test_enter_goes_to_a_line_and_then_asks_why(person):
     line = row_with(person, "won term 3")
     QTest.keyClick(focus(person, line), Qt.Key.Key_Return)
-    assert (present(person), explanation(person).page) == (line, None)
+    assert (present(person), is_why_open(person)) == (line, False)
     QTest.keyClick(history(person).list, Qt.Key.Key_Return)
-    assert explanation(person).page.subject == PickedEvent(line.number)
-
-
-def test_esc_closes_an_open_line(person):
-    click_row(person, lines(person)[1], "arrow")
-    person.press("Esc")
-    assert not rows(person, Kind.REASON)
-
-
-def test_an_event_without_a_line_is_explained_between_its_neighbors(person):
-    before = lines(person)
-    number = before[0].number + 1
-    assert number < before[1].number
-    person.window.context.show_in_panel("why", PickedEvent(number))
-    assert [row.kind for row in rows(person)[:2]] == [Kind.EVENT, Kind.REASON]
-    assert (lines(person), history(person).list.open_row) == (before, -1)
+    assert why_page(person).subject == PickedEvent(line.number)
 
 
 def test_the_line_of_a_violation_opens_to_the_contradiction(shared_window):
     session = played(BOARD + "crash S2\nwipe S2\nrestart S2\nelect S3 with S2\nelect S3 with S2\n")
     person = shared_window.open(session)
-    click_row(person, next(line for line in lines(person) if line.is_violation), "arrow")
-    assert isinstance(explanation(person).page.subject, PickedViolation)
+    click_row(person, next(line for line in lines(person) if line.is_violation), "why")
+    assert isinstance(why_page(person).subject, PickedViolation)
 
 
 def test_the_steps_of_an_earlier_write_unfold_and_fold(shared_window):
@@ -219,29 +199,11 @@ def test_a_change_of_the_latency_has_a_line(person):
     assert "latency" in present(person).text
 
 
-def test_an_open_explanation_has_more_room_until_it_closes(person):
-    usual = history(person).height()
-    history(person).look_at(PickedEvent(lines(person)[2].number))
-    QApplication.processEvents()
-    assert history(person).height() > usual
-    explanation(person).shut()
-    QApplication.processEvents()
-    assert history(person).height() == usual
-
-
 def test_the_whiteboard_gives_room_to_the_selection(shared_window):
     usual = history(shared_window.open(played(ELECTED))).height()
     view = history(shared_window.open(played(BOARD)))
     QApplication.processEvents()
     assert view.height() < usual
-
-
-def test_a_new_selection_takes_its_room_back_from_an_explanation(person):
-    usual = history(person).height()
-    history(person).look_at(PickedEvent(lines(person)[2].number))
-    person.window.controller.select(PickedServer(1))
-    QApplication.processEvents()
-    assert history(person).height() == usual
 
 
 def test_moves_are_numbered_from_the_last_stop_of_the_clock():

@@ -1,11 +1,12 @@
-"""In free play, *History* has one line for a wave, which opens to its events."""
+"""In free play, *History* has one line for a wave, which leads to its stop and to *Why?*."""
 
 import pytest
 
 from raftviz.core.session.waves import ends_wave
 from raftviz.ui.panels.history.rows import Kind
 from tests.core.session.sample_runs import ELECTED, played
-from tests.ui.panels.history.listed import click_row, explanation, history, row_with, rows
+from tests.ui.panels.history.listed import click_row, history, row_with, rows
+from tests.ui.panels.why.opened import why_page
 
 pytestmark = pytest.mark.long
 
@@ -37,19 +38,13 @@ def test_a_line_leads_to_the_stop_of_its_wave(person):
     assert person.state.hosts[3].server.leader_id != 3
 
 
-def test_each_event_of_an_open_wave_has_its_explanation(person):
-    click_row(person, row_with(person, "voted for S3"), "arrow")
-    events = rows(person, Kind.WAVE_EVENT)
-    assert {person.session.branch[row.number].part for row in events} == {4, 5}
-    for row in events:
-        click_row(person, row, "link")
-        assert explanation(person).page.event == row.number
-
-
-def test_why_on_the_caption_opens_the_wave(person):
-    click_row(person, row_with(person, "voted for S3"))
-    person.window.caption.asked.emit(False)
-    assert len(rows(person, Kind.WAVE_EVENT)) == 2
+def test_a_line_and_its_caption_have_the_same_answer(person):
+    click_row(person, row_with(person, "voted for S3"), "why")
+    answer = why_page(person).answer
+    person.press("Esc")
+    person.press("Q")
+    assert why_page(person).answer == answer
+    assert all(voter in str(answer.question) for voter in ("S4", "S5"))
 
 
 def test_a_deposed_leader_has_a_line(person):

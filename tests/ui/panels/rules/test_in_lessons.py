@@ -53,11 +53,13 @@ def test_a_button_asks_before_it_closes_the_lesson(person: Person, tmp_path: Pat
     assert person.session is session
 
 
-def test_a_step_that_names_the_rules_keeps_its_stage(person: Person, tmp_path: Path) -> None:
-    open_lesson(person, tmp_path, "```{watch}\npanels: rules\n```\n")
-    assert person.open_panels() == {"lessons", "story"}
+@pytest.mark.parametrize(("named", "shown"), [("rules", "deciding-rule"), ("why", "story")])
+def test_a_step_that_names_a_page_keeps_its_stage(
+    person: Person, tmp_path: Path, named, shown
+) -> None:
+    open_lesson(person, tmp_path, f"```{{watch}}\npanels: {named}\n```\n")
+    assert person.open_panels() == {"lessons", shown}
     assert person.window.stage.isVisible()
-    assert person.window.panels["story"].view.explanation.shows_rule
 
 
 def test_an_open_question_hides_the_verdict_until_its_answer(person, tmp_path: Path) -> None:

@@ -22,7 +22,8 @@ from raftviz.ui.stage.logs.marks import OUTLINE, subject_marks
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import play
-from tests.ui.panels.history.listed import explanation, history, rows
+from tests.ui.panels.history.listed import history, rows
+from tests.ui.panels.why.opened import why_page
 from tests.ui.teaching.share.pages import session_of
 
 pytestmark = pytest.mark.slow
@@ -133,9 +134,9 @@ def test_why_has_the_text_for_which_the_caption_has_no_room(shared_window):
     person.window.controller.show_event(overwrite.number)
     size = caption.size()
     caption.resize(240, size.height())
-    caption.asked.emit(False)
+    caption.asked.emit()
     caption.resize(size)
-    assert "were never" in explanation(person).label.text()
+    assert "never committed" in why_page(person).spoken_text
 
 
 def test_the_line_of_a_wave_has_the_sentences_without_room(shared_window):

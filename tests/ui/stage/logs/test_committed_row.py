@@ -13,8 +13,8 @@ from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.panels.history.why_commands import choose_entry
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.panels.why.commands import choose_entry
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.headings import committed_tiles

@@ -161,12 +161,12 @@ class TestOtherPanels:
         assert person.session.branch.fork == sent // FLIGHTS_PER_EVENT + 1
 
     @pytest.mark.slow
-    def test_an_explanation_offers_a_branch_at_its_event(self, person: Person) -> None:
+    def test_a_line_of_history_offers_a_branch_at_its_event(self, person: Person) -> None:
         person.window.controller.seek_event(crash(person))
-        person.press("Q")
         QApplication.processEvents()
         view = history(person)
-        at = view.explanation.mapTo(view, QPoint(8, 8))
+        line = view.list.visualItemRect(view.list.item(view.list.present_row))
+        at = view.list.viewport().mapTo(view, line.center())
         event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, view.mapToGlobal(at))
         QApplication.sendEvent(view, event)
         popup = QApplication.activePopupWidget()

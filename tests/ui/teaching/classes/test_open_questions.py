@@ -13,7 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Viewpoint
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.panels.history.explanation import ANSWER_FIRST
+from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST
 from tests.teaching.lessons.running.sample_tasks import WHO
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.class_window import begin, next_stop
@@ -118,7 +118,7 @@ def test_an_explanation_names_no_later_event(person: Person) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Session, "moment", moment)
         view.look_at(PickedMessage(min(flights)))
-    assert not any(link.target for link in view.explanation.page.effects)
+    assert max(at for told in view.answer.sentences for at in told.events) < moment.count
 
 
 @pytest.mark.long
@@ -168,14 +168,13 @@ def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: P
 
 
 @pytest.mark.long
-def test_a_line_opens_to_its_reason_only_after_the_answer(person: Person) -> None:
+def test_why_gives_its_reason_only_after_the_answer(person: Person) -> None:
     view = person.window.context.open_panel("why")
     view.look_at(PickedEvent(0))
-    assert (view.explanation.page, view.explanation.label.accessibleName()) == (None, ANSWER_FIRST)
-    assert view.list.isVisible()
+    assert (view.answer, view.spoken_text) == (None, ANSWER_FIRST)
     reveal(person)
     view.look_at(PickedEvent(0))
-    assert view.explanation.page is not None
+    assert view.answer is not None
 
 
 def test_a_decision_closes_a_comparison(qtbot: QtBot) -> None:

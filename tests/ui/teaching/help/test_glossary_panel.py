@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QEnterEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QApplication
 
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.session import Session
@@ -13,6 +13,7 @@ from raftviz.ui.base.theme.theme import DARK, contrast
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel, with_words
 from raftviz.ui.panels.rules.panel import RulesView
 from raftviz.ui.teaching.help.glossary_panel import NOTHING_FOUND, GlossaryView
+from tests.ui.panels.why.opened import why_page
 from tests.ui.user import Person, SharedWindow
 
 
@@ -138,12 +139,6 @@ class TestLinks:
     def test_an_explanation_links_to_the_glossary(self, person: Person) -> None:
         person.press("Alt+Shift+Right")
         person.press("Q")
-        view = person.window.panels["story"].view
-        assert view is not None
-        [told] = [
-            label
-            for label in view.findChildren(QLabel)
-            if 'href="word:candidate"' in label.text() and label.isVisible()
-        ]
+        told = why_page(person).sentences[0].label
         told.linkActivated.emit("word:candidate")
         assert self.is_looked_up(person)

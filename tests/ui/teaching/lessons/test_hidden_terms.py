@@ -52,7 +52,7 @@ def test_the_diagram_describes_no_term(session):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("panel", ["inspector", "why"])
+@pytest.mark.parametrize("panel", ["inspector", "why", "story", "deciding-rule"])
 def test_a_panel_names_no_term(shared_window, session, panel):
     window = shared_window.open(session).window
     view = window.context.open_panel(panel)
@@ -62,7 +62,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
             window.command_actions["why"].trigger()
         QApplication.processEvents()
         labels = [label.text() for label in view.findChildren(QLabel) if label.isVisible()]
-        if panel == "why":
+        if panel == "story":
             labels += [view.list.item(at).text() for at in range(view.list.count())]
         assert labels
         assert not terms_in(*labels)

@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.tools.futures import inquiry, sentences
 from raftviz.ui.tools.futures.groups import WON, SectionKind
 from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
-from tests.ui.panels.history.listed import click_link
+from tests.ui.panels.why.opened import why_page
 from tests.ui.tools.futures.waiting import finish
 from tests.ui.user import Person, SharedWindow
 
@@ -169,8 +169,8 @@ def test_results_disappear_if_their_past_is_undone(shared_window) -> None:
 def test_the_explanation_of_a_win_repeats_its_election(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
     leader = leader_at(person.session.moment)
-    person.window.context.show_in_panel("story", PickedEvent(win_of(person.session.moment, leader)))
-    click_link(person, "How likely was this?")
+    person.window.context.show_in_panel("why", PickedEvent(win_of(person.session.moment, leader)))
+    why_page(person).likely.click()
     finish(view)
     assert view.inquiry.origins[0].moment.time_us == ms(600)
     assert view.inquiry.question.fresh_timers

@@ -48,7 +48,9 @@ class ResultLine(QFrame):
         self.label = text_label(scale=_SCALE)
         tip = "Go back to a moment from which you can finish the task."
         self.retry = push_button("Try again", lessons.tasks.try_again, tip=tip)
-        self.why = link_button("Why?", self._explain, tip="Show the causes of this event.")
+        self.why = link_button(
+            "Why?", self._caption.asked.emit, tip="Show the causes of this event."
+        )
         self.why.setProperty("accent", "true")
         self._buttons = row_layout(None, self.retry, None, self.why, margins=0)
         column_layout(self, self.label, self._buttons, margins=(12, 10, 12, 10), spacing=6)
@@ -108,9 +110,6 @@ class ResultLine(QFrame):
             if scene >= 0 and not story.has_shown(scene):  # A sentence waits for its picture.
                 return Headline(story.texts[scene - 1], "") if scene else attention.SILENCE
         return point.headline
-
-    def _explain(self) -> None:
-        self._caption.asked.emit(self._controller.point.headline.is_violation)
 
     # Notices
 

@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QTextDocumentFragment
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel
 
 from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.reference.rulebook import RULES, fired
@@ -15,8 +16,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.trace_files import open_recording
 from raftviz.resources import asset_path
-from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.rules.commands import FIRST_TIME, NO_RULE
+from raftviz.ui.panels.why.deciding_rule import NO_DECISION
+from tests.ui.panels.why.opened import is_why_open, why_page
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -38,8 +40,10 @@ def step_to(person: Person, rule: str) -> None:
         person.press("Alt+Shift+Right")
 
 
-def explanation(person: Person) -> Explanation:
-    return person.window.panels["story"].view.explanation
+def rule_label(person: Person) -> QLabel:
+    if is_why_open(person):
+        return why_page(person).rule
+    return person.window.panels["deciding-rule"].view.label
 
 
 def click_steps(person: Person) -> None:
@@ -49,7 +53,7 @@ def click_steps(person: Person) -> None:
 
 def assert_shows_decision(person: Person, rule_id: str = "grant-vote") -> None:
     moment = person.session.moment
-    shown = QTextDocumentFragment.fromHtml(explanation(person).label.text()).toPlainText()
+    shown = QTextDocumentFragment.fromHtml(rule_label(person).text()).toPlainText()
     decision, rule = decision_at(moment), RULES[rule_id]
     for text in (
         *(s.phrase.text for s in decision.steps),
@@ -79,30 +83,29 @@ def test_the_rule_follows_each_step_until_it_is_closed(person: Person) -> None:
     assert_shows_decision(person, "win")
     person.press("Esc")
     person.press("Alt+Shift+Right")
-    assert explanation(person).page is None
+    assert person.open_panels() == {"inspector", "story"}
 
 
 def test_the_rule_returns_after_playback(person: Person) -> None:
     step_to(person, "grant-vote")
     click_steps(person)
     person.press("Space")
-    assert explanation(person).page is None
+    assert NO_DECISION in rule_label(person).text()
     person.press("Space")
-    assert explanation(person).page is not None
+    assert "rule and code" in rule_label(person).text()
 
 
 def test_an_explanation_offers_the_rule(person: Person) -> None:
     step_to(person, "grant-vote")
     person.press("Q")
-    assert 'href="#rule"' in explanation(person).label.text()
-    explanation(person).label.linkActivated.emit("#rule")
+    why_page(person).steps.click()
     assert_shows_decision(person)
 
 
 def test_a_step_leads_to_its_function(person: Person) -> None:
     step_to(person, "grant-vote")
     click_steps(person)
-    label = explanation(person).label
+    label = rule_label(person)
     label.linkActivated.emit(re.search(r'href="([^"]*#may_vote)"', label.text())[1])
     view = person.window.panels["rules"].view
     assert re.findall(r"def (\w+)", view.card.article.toPlainText()) == ["may_vote"]
