@@ -1,11 +1,12 @@
 """Commands for branches and bookmarks."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import bookmark_at_cursor
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.history.branch_controller import ONLY_IN_SIMULATIONS, BranchController
-from raftviz.ui.panels.history.why_commands import open_history
+from raftviz.ui.panels.history.panel import HistoryView
 
 
 @requires(ONLY_IN_SIMULATIONS)
@@ -43,7 +44,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "list-branches", "Choose a branch", "Branch", ("Alt+B", "Shift+B"),
         "Go to the next fork in History. Press Enter there to switch to its branch.",
-        lambda c: open_history(c).focus_fork(), _has_several,
+        lambda c: c.open_panel(PanelId.HISTORY, HistoryView).focus_fork(), _has_several,
         formerly=("Show all branches", "Tree of branches", "Branch tree"),
     ),
     WindowCommand(

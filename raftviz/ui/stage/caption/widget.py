@@ -63,8 +63,7 @@ class Caption(QFrame):
     """
 
     asked = Signal()
-    """Emitted when the user clicks the sentence. The argument says whether a property is violated.
-    """
+    """Emitted when the user clicks the sentence."""
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
     point_shown = Signal(object)
