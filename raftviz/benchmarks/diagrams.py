@@ -3,36 +3,41 @@
 import time
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from itertools import islice
 from statistics import median
+
+from PySide6.QtWidgets import QApplication
 
 from raftviz.benchmarks.workload import REFERENCE, Figures, seconds
 from raftviz.core.changes.change import ChangeKind
-from raftviz.core.changes.detection import kinds_of
-from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS
-from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedEvent
-from raftviz.core.sim.history import Moment
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash, Restart, Timeout
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
-from raftviz.core.sim.world import World, new_history
+from raftviz.core.sim.units import US_PER_S
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application
+from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
-from raftviz.ui.stage.diagram.events.causes import event_scope
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
-_STAGE_SIZE, _COLUMN_WIDTH = (850, 615), 280
-"""The room for the diagrams in a window of 1366 × 768 pixels."""
+_STAGE_SIZE, _WINDOW_SIZE = (850, 615), (1366, 768)
+"""The room for the diagrams of a story, and the window that has this room."""
 
-_REPETITIONS, _COMMITS = 3, 50
+_REPETITIONS, _ANSWERS, _SEARCHED_EVENTS = 3, 10, 1_000
+
+_ASKED = ChangeKind.COMMIT, ChangeKind.REFUSAL, ChangeKind.WIN, ChangeKind.ELECTION
 
 
 def measure(
@@ -49,7 +54,7 @@ def measure(
         "stories": len(stories_ms),
         "story_ms": median(stories_ms),
         "slowest_story_ms": max(stories_ms),
-        "why": [_measure_why(events, sizes) for events in lengths],
+        "why": [_measure_why(events) for events in lengths],
     }
 
 
@@ -69,25 +74,55 @@ def _draw_story(scopes: Sequence[DiagramScope], sizes: DiagramSizes) -> object:
     return [*sheet_drawing(sheet, LIGHT)]
 
 
-def _measure_why(events: int, sizes: DiagramSizes) -> Figures:
-    """Explain the last commits of a run. Before its first answer, *History* reads all events once."""
-    world = World.at(new_history(REFERENCE))
-    while len(world.branch) < events:
-        world.step()
-    causality = CausalityIndex(world.moment.history, world.branch)
-    reading_ms = _time_ms(causality.extend)
-    commits = [at for at in range(events) if ChangeKind.COMMIT in kinds_of(world.branch[at])]
-    ends = (moment_after(world.moment, number + 1) for number in commits[-_COMMITS:])
-    answers_ms = [_time_ms(partial(_explain, causality, end, sizes)) for end in ends]
-    return {"events": events, "answer_ms": median(answers_ms), "reading_ms": reading_ms}
+def _run_with_old_crash(events: int) -> Session:
+    """Return a run in which S5 crashes early. At the end, it restarts and asks for votes in vain."""
+    session = Session.of_settings(REFERENCE)
+    session.advance_to(US_PER_S)
+    session.dispatch(Crash(5))
+    while session.count < events:
+        session.advance_to(session.time_us + US_PER_S)
+    session.dispatch(Restart(5))
+    session.dispatch(Timeout(5))
+    session.advance_to(session.time_us + US_PER_S)
+    return session
 
 
-def _explain(causality: CausalityIndex, end: Moment, sizes: DiagramSizes) -> object:
-    page = build_page(causality, end, PickedEvent(end.count - 1))
-    scope = event_scope(causality, end)
-    assert scope is not None
-    sheet = lay_out([DiagramDraft(scope)], _COLUMN_WIDTH, 0, sizes)
-    return page, [*sheet_drawing(sheet, LIGHT)]
+def _measure_why(events: int) -> Figures:
+    """Open the page for the last events of some kinds. Before its first answer, it reads all events once."""
+    session = _run_with_old_crash(events)
+    window = MainWindow(SessionController(session))
+    window.resize(*_WINDOW_SIZE)
+    window.show()
+    context = window.context
+
+    def ask(number: int) -> None:
+        context.show_in_panel(PanelId.WHY, PickedEvent(number))
+        page = context.panels[PanelId.WHY].view
+        while page.answer is None:
+            QApplication.processEvents()
+        QApplication.processEvents()
+
+    def opening_ms(number: int) -> float:
+        context.hide_panel(PanelId.WHY)
+        QApplication.processEvents()
+        return _time_ms(partial(ask, number))
+
+    def last(kind: ChangeKind) -> Iterator[int]:
+        numbers = range(session.count)[:-_SEARCHED_EVENTS:-1]
+        changes = (change for at in numbers for change in changes_of(session.branch[at], at))
+        return islice((change.number for change in changes if change.kind is kind), _ANSWERS)
+
+    reading_ms = opening_ms(0)
+    times_ms = {kind: [*map(opening_ms, last(kind))] for kind in _ASKED}
+    window.close()
+    window.deleteLater()
+    return {
+        "events": events,
+        "answer_ms": median(times_ms[ChangeKind.COMMIT]),
+        "old_root_ms": median(times_ms[ChangeKind.REFUSAL]),
+        "slowest_answer_ms": max(map(max, times_ms.values())),
+        "reading_ms": reading_ms,
+    }
 
 
 def lines(figures: Figures) -> Iterator[str]:
@@ -97,6 +132,7 @@ def lines(figures: Figures) -> Iterator[str]:
     ).format_map(figures)
     for times in figures["why"]:
         yield (
-            "“Why?” after {events:,} events: {answer_ms:.1f} ms (median); reading the events before the "
+            "“Why?” after {events:,} events: {answer_ms:.1f} ms for a commit and {old_root_ms:.1f} ms for "
+            "an old root (medians), {slowest_answer_ms:.1f} ms at most; reading the events before the "
             "first answer takes {reading_ms:,.0f} ms"
         ).format_map(times)

@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QPointF, Qt
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import kinds_of
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
@@ -43,7 +43,10 @@ run 15ms
 
 
 def events_of(end, kind):
-    return [number for number in range(end.count) if kind in kinds_of(end.branch[number])]
+    changes = (change for at in range(end.count) for change in changes_of(end.branch[at], at))
+    numbers = [change.number for change in changes if change.kind is kind]
+    assert numbers
+    return numbers
 
 
 @cache

@@ -197,7 +197,12 @@ class _LaneDrawing(PanelDrawing):
             yield from symbols.note_drawing(
                 note, box, theme, self._sizes, color, bold=is_bold(mark, self._scope)
             )
+        compared = [index for lane, index in self._scope.outlined if lane == mark.lane]
         for sign, box in placed.signs:
+            # A deleted entry is missing at the end of its lane, so it has its outline here.
+            is_deleted = sign.form == "struck" and not (mark.is_quiet or now.secrecy.hides_marks)
+            if is_deleted and any(index in sign.indexes for index in compared):
+                yield symbols.halo(box, theme.accent, theme)
             yield from symbols.sign_drawing(
                 sign, box, theme, self._sizes, is_harmed=sign.harmed_at < now.count
             )

@@ -12,6 +12,7 @@ from typing import Literal, NamedTuple
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -112,7 +113,8 @@ class AnswerDraft(DiagramDraft):
     def _cited_arrows(self, received: set[int]) -> Iterator[MessageArrow]:
         """Yield the ``received`` messages, the news that cited events send, and what cited results count."""
         messages = self._messages
-        results = (at for at in self._cited if (mark := self._mark_of(at)) and mark.is_result)
+        results = {at for at in self._cited if (mark := self._mark_of(at)) and mark.is_result}
+        senders = self._cited - results
         counted_at = {broadcast_of(self.scope.end, at): at for at in sorted(results)}
         for request in messages.openers:
             broadcast = self._decision(request)
@@ -120,7 +122,7 @@ class AnswerDraft(DiagramDraft):
                 origin, message = self._decision(flight), flight.message
                 end = messages.endings.get(flight.id, NEVER)
                 is_heartbeat = isinstance(message, AppendEntriesRequest) and not message.entries
-                is_news = origin in self._cited and end < self._last and not is_heartbeat
+                is_news = origin in senders and end < self._last and not is_heartbeat
                 if (
                     (flight.id in received or is_news or end < counted_at.get(broadcast, 0))
                     and self._lanes >= {flight.source, flight.target}
@@ -137,6 +139,8 @@ class AnswerDraft(DiagramDraft):
         )
         anchors = {number for number in anchors if number >= since}
         marks = {mark.spot: mark for mark in map(self._mark_of, anchors) if mark}
+        for spot in marks.keys() & {arrow.goal for arrow in arrows if arrow.fate == "lost"}:
+            marks[spot] = attrs.evolve(marks[spot], signs=())  # The arrow has the cross.
         for left, right in pairwise([*sorted(anchors), self.scope.end.count]):
             marks |= {it.spot: it for it in self._between(range(left + 1, right), detail)}
         marks |= {it.spot: it for it in votes_among_rivals(self.scope, marks, arrows)}
@@ -145,7 +149,7 @@ class AnswerDraft(DiagramDraft):
     def _between(self, events: range, detail: _Detail) -> list[EventMark]:
         if len(events) > _MOST_READ:
             return [gap_mark(self.scope.end, events)]
-        marks = [*filter(None, map(self._mark_of, events))]
+        marks = [mark for mark in map(self._mark_of, events) if mark and not _is_idle(mark)]
         return (
             marks if len(marks) <= detail.most_marks else [gap_mark(self.scope.end, events, marks)]
         )
@@ -167,6 +171,11 @@ class AnswerDraft(DiagramDraft):
         else:
             return None
         return mark if mark.lane in (NETWORK, *self._lanes) else None
+
+
+def _is_idle(mark: EventMark) -> bool:
+    """Return whether a server only turns away a leader or a client. Without its arrow, this “no” reads as a vote."""
+    return mark.kind in (Kind.REJECTION, Kind.REDIRECT) and len(mark.signs) == 1
 
 
 def _without_log(start: EventMark) -> EventMark:

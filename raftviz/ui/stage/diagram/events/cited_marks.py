@@ -34,7 +34,7 @@ def plain_mark(scope: DiagramScope, number: int) -> EventMark:
         case Lost(flight=flight, why=why):
             lane = flight.target if flight.target > 0 else flight.source
             if why != "untold":
-                signs, words = (), "lost"
+                signs, words = (LaneSign("symbol", kind=Kind.LOST_MESSAGE),), "lost"
         case _ if record.part < 0 and record.flights:
             lane = record.flights[0].target
             if Kind.RESPONSE in shown:

@@ -17,6 +17,9 @@ from raftviz.ui.stage.diagram.events.tiles import entry_label
 from raftviz.ui.stage.diagram.events.visibility import shown_servers
 from raftviz.ui.stage.model.messages import shown_term
 
+_MOST_OUTLINED = 4
+"""This number of compared indexes get a column even if the room is scarce."""
+
 _MOST_PERMUTED = 6
 """For more servers, trying each order of the lanes would take too long."""
 
@@ -99,7 +102,7 @@ def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     if outlined := sorted({index for _, index in scope.outlined if 0 < index <= last}):
         # The compared entries can be far from each other, and from the ends of the logs.
         ranked = outlined[0], *outlined[::-1], *wanted, *range(last, 0, -1)[:most]
-        return sorted([*dict.fromkeys(ranked)][: max(2, most)])
+        return sorted([*dict.fromkeys(ranked)][: max(len(outlined[:_MOST_OUTLINED]), most)])
     first = max(1, min([last - most + 1, *wanted]))
     return range(first, min(first + most, last + 1))
 
