@@ -1,10 +1,10 @@
 """The headline of a step, its check, its outline, its line of *History* and *Why?* have one subject."""
 
 import pytest
-from raftviz.core.explain.pages.answers import answer_for
 
 from raftviz.core.explain.captions.point import shown_point
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.wordings.clauses import subject_name
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.actions.variants import EnableVariant
@@ -41,6 +41,7 @@ def strays(session, point, history):
             yield "check"
         if not {record.part} <= {*point.subject.actors} <= actors:
             yield "outline"
+    session.milestones.newest(session.branch, session.count)  # The window reads in the background.
     history.update(session)
     rows, count = history.marked_rows(session, point)
     marked = [row for row in rows if row.is_line and row.number < count][-1]

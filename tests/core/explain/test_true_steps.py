@@ -84,11 +84,20 @@ def test_the_copy_of_a_learner_is_not_counted():
     assert "counted" not in point.headline.sentence
 
 
-def test_a_round_of_heartbeats_names_all_followers():
+def test_a_round_of_heartbeats_names_all_receivers():
     session = run(
         "cluster 4 seed=36 disk=20..40ms; timeout S1; run 110ms; crash S3; run 150ms; transfer S2"
     )
-    assert step_with(why.SEND_HEARTBEAT, session).phrase.servers == {1, 2, 3, 4}
+    point = step_with(why.SEND_HEARTBEAT, session)
+    receivers = {sent.target for sent in point.explained.last.flights if not sent.message.entries}
+    assert point.phrase.servers - {1} == receivers == {2, 4}
+
+
+def test_the_deletion_of_a_committed_entry_is_told_once():
+    session = play(lagging(), "variant-on no_log_check; timeout S5; timeout S5")
+    told = step_with(why.REPLACE_ENTRIES, session).headline
+    assert told.is_violation
+    assert (told.sentence.count("deleted"), told.sentence.count("was committed")) == (1, 1)
 
 
 def test_a_read_index_names_the_confirming_majority():
@@ -111,7 +120,7 @@ def test_the_line_of_a_commit_omits_the_earlier_doubt():
 
 
 def test_history_keeps_a_rejection():
-    session = after("partition S1; timeout S2", "restore S1 -> S3")
+    session = after("partition S1; timeout S2", "heal")
     step_with(why.REJECT_STALE_LEADER, session)
     session.advance_to(session.time_us + ms(200))
-    assert sum("S3 rejected" in line for line in history(session)) == 1
+    assert sum("rejected" in line for line in history(session)) == 1

@@ -28,7 +28,7 @@ def after(*rounds, each_ms=600):
         ([f"partition S1 S2; {BOOK}"], waiting.CUT_OFF),
         ([f"partition S1 S2; {BOOK}", "heal"], waiting.DELETED),
         ([f"partition S1 S2; {BOOK}", "heal", "timeout S1"], waiting.DELETED),
-        ([f"partition S1 S2; {BOOK}", "heal", "whiteboard", "whiteboard off"], waiting.DELETED),
+        ([f"partition S1 S2; {BOOK}", "heal", "whiteboard on", "whiteboard off"], waiting.DELETED),
         ([f"partition S1 S2; {BOOK}", "timeout S2"], waiting.DEPOSED),
         ([f"{BOOK}; crash S1"], waiting.HAS_CRASHED),
         ([f"{BOOK}; pause S1"], waiting.IS_PAUSED),

@@ -10,7 +10,9 @@ from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.core.sim.whiteboard import is_at_rest
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.tools.consequences.result_text import RECOVERS
+from raftviz.tools.consequences.delay import ClusterGoal, GoalDelay
+from raftviz.tools.consequences.future import Future
+from raftviz.tools.consequences.result_text import RECOVERS, of_delay
 from tests.tools.consequences.campaign import session_after
 from tests.tools.consequences.decisions import decisions_in
 
@@ -85,6 +87,17 @@ def test_a_cluster_that_recovers_from_a_too_careful_answer_plays_until_it_has(vo
 def last_state(session, start, found):
     end = found.yours.open(session.checker, start, "end")[-1]
     return session.history.state_at(end.branch, end.count)
+
+
+def test_after_a_win_the_cluster_is_not_said_to_still_have_no_leader():
+    session = session_after("raft 1\ncluster 3\ntimeout S1")
+    start, future = (Future.at(session.checker, session.cursor) for _ in range(2))
+    future.begin(None)
+    future.run(100_000)
+    future.begin(acts.Crash(1))
+    goal = ClusterGoal("the cluster", "has a leader", "has no leader", bool, is_leader=True)
+    ending, _ = of_delay(GoalDelay(goal, future, future, 0, is_missed=True), start.world)
+    assert ending == "In the end, the cluster has no leader."
 
 
 def test_a_voter_that_keeps_refusing_blocks_the_only_possible_winner():

@@ -33,9 +33,9 @@ from raftviz.core.explain.events.subject import (
     harm_subject,
     subject_of,
 )
-from raftviz.core.explain.events.wave_text import wave_headline
+from raftviz.core.explain.events.wave_text import text_after_loss, wave_headline
 from raftviz.core.explain.findings.still_true import is_still_true
-from raftviz.core.explain.harms.conflicts import violation_since
+from raftviz.core.explain.harms.conflicts import tells_lost_entry, violation_since
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import refusal_argument, shown_majorities
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL
@@ -135,6 +135,8 @@ def _told_wave(
         point = event_point(explained, violations)
         main = point.headline
         if main.violation:  # The harm comes first, because a narrow caption omits the end.
+            if tells_lost_entry(main.violation):
+                told = shown_headline(Headline(text_after_loss(wave), ""), explained)
             phrase = paragraph(main.phrase, told.phrase).of_kind(main.phrase.kind)
             return StagePoint(attrs.evolve(main, phrase=phrase), only_named(point), explained)
     if refusal_argument(wave.last_decision, None):  # Only the last refusal may settle the election.

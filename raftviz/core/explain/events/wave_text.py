@@ -18,7 +18,7 @@ from raftviz.core.explain.events.outcomes import Headline, headline, milestone_h
 from raftviz.core.explain.wordings import change_words as words
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Clause, Voice, finished, join_clauses, shared
-from raftviz.core.explain.wordings.count_text import split_vote_words
+from raftviz.core.explain.wordings.count_text import COMMITTED_LOSS, split_vote_words
 from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
@@ -31,7 +31,7 @@ from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.sentences import Phrase, paragraph, say
+from raftviz.raft.sentences import Phrase, paragraph, say, split_reason
 
 _SUMMED_UP_BY = {
     why.COUNT_VOTE: (why.COUNT_VOTE, why.WIN_ELECTION, why.STEP_DOWN),
@@ -41,6 +41,8 @@ _SUMMED_UP_BY = {
     why.NOTHING_NEW: (why.LEADER_COMMITS, extensions.ANSWER_READS),
 }
 """A count is not told if a later event of the wave has one of these reasons, which tell the sum or end it."""
+
+_WITH_REMARK = Kind.WIN, Kind.DELETION, Kind.REDIRECT
 
 _TOLD_WITH = {
     Kind.TERM: {*NEW_ROLES, Kind.VOTE, Kind.KEPT_VOTE},
@@ -67,6 +69,19 @@ def short_wave_text(wave: Wave) -> Phrase:
     return Voice(wave.end.naming).tell(*wave_clauses(wave, Kind.CONFIRMATION))
 
 
+def text_after_loss(wave: Wave) -> Phrase:
+    """Tell a wave without repeating its headline, which says that a committed entry was deleted."""
+    voice, clauses = Voice(wave.end.naming), []
+    for clause in wave_clauses(wave):
+        phrase = voice.phrase(clause)
+        deletions = [change for change in clause.changes if change.kind is Kind.DELETION]
+        if deletions and len(deletions[0].entries) == 1 and (reason := split_reason(phrase)[1]):
+            clauses.append(finished(reason))
+        elif phrase.kind != COMMITTED_LOSS:
+            clauses.append(clause)
+    return voice.tell(*clauses)
+
+
 def headline_events(wave: Wave) -> tuple[int, ...]:
     """Return the events that the first sentence about a wave tells, in order. The last one is its subject."""
     return wave_headline(wave).events
@@ -89,8 +104,8 @@ def wave_clauses(wave: Wave, least: Kind = Kind.DETAIL) -> list[Clause]:
     if earlier:
         done = join_clauses([Voice(wave.end.naming).phrase(clause) for clause in earlier])
         later.insert(0, finished(say("Before that, {done}.", done=done)))
-    if any(change.kind is Kind.WIN for change in main.changes):
-        # The remark about the votes begins with “It”, so no other server may come in between.
+    if any(change.kind in _WITH_REMARK for change in main.changes):
+        # A remark refers to the previous sentence, so nothing may come in between.
         later.sort(key=lambda clause: clause.events != main.events)
     return [main, *later]
 
@@ -218,7 +233,7 @@ def _of_server(
             yield finished(reason, change)
             if change.kind is Kind.APPEND and not reason.entries:
                 yield text.worded(words.WORDINGS[Kind.APPEND].past)
-        if clause and change.kind in (Kind.WIN, Kind.DELETION, Kind.REDIRECT):
+        if clause and change.kind in _WITH_REMARK:
             yield finished(text.remark)
         if saving := text.saving:
             yield saving

@@ -91,6 +91,11 @@ def harm_sentence(moment: Moment, violation: Violation) -> Phrase:
     return paragraph(sentence, f"{BROKEN_ASSUMPTION}: {violation.assumption.cause}.")
 
 
+def tells_lost_entry(violation: Violation) -> bool:
+    """Return whether the sentence about a violation says that a committed entry was deleted or lost."""
+    return _FINDERS.get(violation.property) is _Conflict.lost_entry
+
+
 def violation_since(
     first: int, moment: Moment, violations: Iterable[Violation]
 ) -> Violation | None:

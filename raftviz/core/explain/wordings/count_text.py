@@ -22,6 +22,8 @@ from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragr
 from raftviz.raft.server import Follower, Persistent
 from raftviz.system.plurals import counted
 
+COMMITTED_LOSS = "But {first} was <committed>."
+
 
 def is_unusual(record: Record, moment: Moment) -> bool:
     """Return whether an event's reasons say more than its changes, such as what a bug did."""
@@ -199,7 +201,7 @@ def loss_words(change: Change, moment: Moment) -> Phrase:
         template += ", and stays committed." if guarantees_hold(moment) else "."
         return say(template, index=first.index)
     if moment.branch.committed(number).event_of(first.index, first.term) is not None:
-        return say("But {first} was <committed>.", first=entries_words([first]))
+        return say(COMMITTED_LOSS, first=entries_words([first]))
     had = copy_count(change, moment, holders(first, moment, number))
     template = "The old entries were" if later else "The old entry was"
     template += " never <committed>"
