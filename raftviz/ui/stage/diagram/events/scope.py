@@ -33,6 +33,10 @@ class DiagramScope:
     """In a story, the number of events before its first sentence, and after each sentence."""
     numbers: tuple[str, ...] = ()
     """The numbers of these sentences, unless they are simply counted."""
+    cited: tuple[tuple[int, ...], ...] = ()
+    """In an answer of *Why?*, the events of each sentence."""
+    outlined: frozenset[tuple[int, int]] = frozenset()
+    """The servers and indexes of the entries that this answer compares."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""
@@ -50,6 +54,8 @@ class DiagramScope:
     """What the compared run has changed at the ``focus``."""
     tickets: tuple[Flight, ...] = ()
     """The results from the shared past that the compared run tears."""
+    tells_harm: bool = False
+    """Whether one of two compared runs violates a property."""
     values: str = ""
     """The values of the step in which the two runs decide differently at the ``focus``."""
     title: str = ""
@@ -83,13 +89,17 @@ class DiagramScope:
         """Return whether a spot has the decision. Another lane can have a count at the same event."""
         return number == self.focus and self.end.branch[number].part in (0, lane)
 
+    def cites(self, number: int | None) -> bool:
+        """Return whether a sentence of an answer tells an event."""
+        return any(number in events for events in self.cited)
+
     def excludes(self, server: int) -> bool:
         """Return whether an author has left out the lane of a server."""
         return bool(self.servers) and server > 0 and server not in self.servers
 
     def is_in_decisive_move(self, number: int) -> bool:
         """Return whether an event belongs to a move in which a story parts from Raft, does its harm or ends."""
-        if not (self.other_end and self.stops):
+        if not (self.tells_harm and self.stops):
             return False
         decisive = self.focus or 0, *(harm.event for harm in self.harms), self.end.count - 1
         return self.section_of(number) in map(self.section_of, decisive)

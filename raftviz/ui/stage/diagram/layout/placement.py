@@ -148,7 +148,9 @@ class Placement:
         goal = self._stations[arrow.goal]
         first = goal.signs[0]
         if arrow.fate == "lost":
-            shift = -CROSS_WIDTH * font if goal.station.mark else first.w
+            shift = (
+                -CROSS_WIDTH * font if goal.station.mark and goal.station.mark.signs else first.w
+            )
             tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
@@ -187,11 +189,13 @@ class Placement:
     def _improve_notes(self, placed: PlacedStation) -> None:
         """Move the notes of a mark near its middle, and above it, unless they would cover an arrow there."""
         mark, (x, y) = placed.station.mark, placed.box.at(0.5, 0.5)
-        if mark is None:
+        if mark is None or mark.covered:
             return
         for index, note in enumerate(mark.notes):
             room = self.sizes.note(note, bold=is_bold(mark, self.diagram.scope))
             places = note_places(placed, room, self.ys, self.sizes.font)
+            if note.form == "ticket":
+                places = (box for box in places if box.at(0.5, 0)[0] >= placed.box.x)
             best = x + room.w / 4 if note.form == "ticket" else x
             self._choose(
                 placed,
