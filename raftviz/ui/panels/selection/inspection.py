@@ -8,7 +8,7 @@ import attrs
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.wordings.event_text import event_clause, field_name, paper_spelling
 from raftviz.core.explain.wordings.unknown_values import UNKNOWN
-from raftviz.core.session.selection import PickedField, PickedVote
+from raftviz.core.session.selection import PickedField, Subject
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Detail
 from raftviz.core.sim.events import Acted
@@ -44,7 +44,7 @@ class SelectionRow:
 
     title: str
     text: Text
-    field: PickedField | PickedVote | None = None
+    field: Subject | None = None
     """The field or vote to explain when the user clicks the value, or None if the value cannot be clicked."""
     tells_commits: bool = False
     name: str = ""

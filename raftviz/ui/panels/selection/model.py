@@ -54,6 +54,9 @@ from raftviz.ui.stage.model.cards.state_machines import sessions_of, shown_skips
 from raftviz.ui.stage.model.detail_words import NO_MEMBERS, has_unrecorded_members
 from raftviz.ui.stage.model.state import stage_state
 
+_MOST_KEY_ROWS = 40
+"""Further values of a state machine share one row, because many rows would slow playback down."""
+
 
 def inspect(  # noqa: C901, PLR0911 - one return for each type
     moment: Moment, picked: selection.Picked | None, marked: Sequence[Bookmark] = ()
@@ -395,13 +398,22 @@ def _inspect_machine(moment: Moment, server: int) -> Inspection:
         return Inspection(title, "state machine, lost in the crash", ())
     applied = paper_row(_row(host, "last_applied", str(host.server.last_applied)))
     # The values can be many, so they stand below the actions.
-    rows = applied, _values_row(host, "values"), *_card_rows(host, moment)
+    rows = applied, *_key_rows(host), *_card_rows(host, moment)
     return Inspection(title, "state machine", rows)
 
 
-def _values_row(host: Host, title: str = "") -> SelectionRow:
-    values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
-    return _row(host, "machine", values or "empty", title)
+def _key_rows(host: Host) -> Iterator[SelectionRow]:
+    """Yield a row for each value, so that a click can ask which entry has set it."""
+    values = sorted(host.server.replica.values.items())
+    for key, value in values[:_MOST_KEY_ROWS]:
+        yield SelectionRow(key, str(value), selection.PickedValue(host.id, key), name="machine")
+    if not values or values[_MOST_KEY_ROWS:]:
+        yield _values_row(host, "other values" if values else "values", first=_MOST_KEY_ROWS)
+
+
+def _values_row(host: Host, title: str = "", first: int = 0) -> SelectionRow:
+    values = sorted(host.server.replica.values.items())[first:]
+    return _row(host, "machine", ", ".join(f"{k}={v}" for k, v in values) or "empty", title)
 
 
 def _server_subtitle(host: Host, role: str) -> Text:

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from raftviz.core.session.selection import PickedField, PickedVote
+from raftviz.core.session.selection import Subject
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -18,13 +18,13 @@ _GAP_PX = 12
 
 
 class ValueLabel(QLabel):
-    """A value in *Selection*. If the user clicks the value, *History* explains it."""
+    """A value in *Selection*. If the user clicks the value, *Why?* explains it."""
 
     asked = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
-        self._field: PickedField | PickedVote | None = None
+        self._field: Subject | None = None
         self.setWordWrap(True)
         self.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
         self.setMinimumWidth(1)

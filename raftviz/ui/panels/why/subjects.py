@@ -1,6 +1,12 @@
 """Choose what *Why?* explains if the user has selected nothing."""
 
-from raftviz.core.session.selection import PickedEvent, PickedViolation, Subject
+from raftviz.core.explain.wordings.waiting_clients import (
+    RESPONSE_LOST,
+    waiting_reasons,
+    why_waiting,
+)
+from raftviz.core.session.selection import PickedClient, PickedEvent, PickedViolation, Subject
+from raftviz.core.sim.history import Moment
 from raftviz.ui.base.session.controller import SessionController
 
 
@@ -10,8 +16,17 @@ def caption_subject(controller: SessionController) -> Subject | None:
         return violation
     event = controller.subject_event
     if event is None:
+        if not controller.caption and waiting_reasons(controller.session.moment):
+            return _waiting_client(controller.session.moment)
         event = controller.explained_moment.count - 1
     return PickedEvent(event) if event >= 0 else None
+
+
+def _waiting_client(moment: Moment) -> PickedClient:
+    """Return a client that waits. Prefer one whose response was lost, because a caption can omit the others."""
+    waiting = [client for client in moment.state.clients.values() if why_waiting(moment, client)]
+    lost = [client for client in waiting if why_waiting(moment, client) == RESPONSE_LOST]
+    return PickedClient((lost or waiting)[0].id)
 
 
 def last_violation(controller: SessionController) -> PickedViolation | None:

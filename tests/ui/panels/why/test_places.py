@@ -1,9 +1,11 @@
 """*Why?* opens wherever a run is shown, and stays with that run."""
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
 
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.selection import PickedClient, PickedEvent
+from raftviz.core.session.selection import PickedClient, PickedEvent, PickedMachine, PickedValue
 from raftviz.ui.base.activities import Activities, Activity
 from raftviz.ui.base.session.arrangement import Arrangement, WindowFacts, WindowMode
 from raftviz.ui.shell.panel_table import PANELS
@@ -89,3 +91,12 @@ def test_a_slide_refuses_the_page_only_for_a_stray_key(is_key, named, opens):
     arrangement.is_stray_key = is_key
     arrangement.open(PanelId.WHY)
     assert (arrangement.wide == PanelId.WHY) == opens
+
+
+def test_a_value_leads_to_the_entry_that_has_set_it(shared_window):
+    writes = "".join(f"request {write} to S1\nrun 100ms\n" for write in ("a=1", "b=2", "a=3"))
+    person = shared_window.open(played(ELECTED + writes))
+    person.window.controller.select(PickedMachine(1))
+    QTest.mouseClick(person.value_of("b"), Qt.MouseButton.LeftButton)
+    assert why_page(person).subject == PickedValue(1, "b")
+    assert why_page(person).answer.compared == {(1, 3)}
