@@ -7,7 +7,7 @@ from PySide6.QtCore import QEvent, Qt, QTimer, Signal
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.findings.election_start import is_win
-from raftviz.core.explain.pages.answer import MOST_SENTENCES, WhyAnswer
+from raftviz.core.explain.pages.answer import WhyAnswer
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES
@@ -33,6 +33,7 @@ from raftviz.ui.stage.diagram.widgets.view import DiagramView
 
 NO_EVENT = "No event explains this yet. Step forward, or ask about something else."
 
+_MOST_SENTENCES = 3
 _LEAST_DIAGRAM_HEIGHT = 160
 
 
@@ -77,7 +78,7 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.diagram.empty_text = ""
         self.diagram.setMinimumHeight(_LEAST_DIAGRAM_HEIGHT)
         self.diagram.event_chosen.connect(self._ask_on)
-        self.sentences = [SentenceRow(at + 1) for at in range(MOST_SENTENCES)]
+        self.sentences = [SentenceRow(at + 1) for at in range(_MOST_SENTENCES)]
         for row in self.sentences:
             row.event_chosen.connect(self._ask_on)
             row.label.word_wanted.connect(self.word_wanted)
