@@ -97,7 +97,7 @@ def test_the_deletion_of_a_committed_entry_is_told_once():
     session = play(lagging(), "variant-on no_log_check; timeout S5; timeout S5")
     told = step_with(why.REPLACE_ENTRIES, session).headline
     assert told.is_violation
-    assert (told.sentence.count("deleted"), told.sentence.count("was committed")) == (1, 1)
+    assert (told.sentence.count("deleted"), told.sentence.count("But")) == (1, 0)
 
 
 def test_a_read_index_names_the_confirming_majority():
