@@ -4,7 +4,7 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.cause_lookup import Cause
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
-from raftviz.raft.state_machine import named_command
+from raftviz.raft.state_machine import named_command, passenger_of
 
 
 def attempts_before(past: CausalityIndex, client: int, before: int) -> list[Cause]:
@@ -23,6 +23,8 @@ def _attempt(past: CausalityIndex, number: int, *, is_first: bool) -> Cause:
     assert after.operation is not None
     client, server = name(after.id), name(after.operation.asked)
     if is_first or not isinstance(before, Client) or before.operation is None:
+        if passenger_of(after.operation.command.text) == client:
+            return Cause(number, f"{client} asked {server} for a seat")
         command = named_command(after.operation.command.text)
         return Cause(number, f"{client} sent {command} to {server}")
     if isinstance(record.event, Delivered):

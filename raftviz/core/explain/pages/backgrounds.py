@@ -10,15 +10,12 @@ from raftviz.core.explain.causes.cause_lookup import ExplanationValues
 from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.request_attempts import attempts_before
 from raftviz.core.explain.pages.answer import WhySentence
-from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, of_causes, together
+from raftviz.core.explain.pages.roots import UNKNOWN, Background, RootLookup, of_causes, together
 from raftviz.core.sim.events import Acted
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Candidate, Leader
-
-Background = tuple[WhySentence, WhySentence]
-"""The root of an event, and what happened between them. Either can be ``UNKNOWN``."""
 
 _NONE = UNKNOWN, UNKNOWN
 
@@ -38,6 +35,8 @@ def background_of(lookup: RootLookup, change: Change) -> Background:
         found = find(lookup, change, ExplanationValues(change.because))
         if any(found):
             return found
+    if lookup.record.part < 0 and any(found := _of_client(lookup)):
+        return found
     causes = causes_of(lookup.past, lookup.number, lookup.record)[:2]
     causes.sort(key=lambda cause: cause.event)
     return of_causes(causes[:1]), of_causes(causes[1:])
@@ -114,16 +113,21 @@ def _used_vote(lookup: RootLookup, change: Change, _: ExplanationValues) -> Back
 def _newer_term(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     wins = lookup.became(Leader, change.term)
     root, start = lookup.election(change.term, next(iter(wins), change.source))
-    return root, together(start, lookup.clause(wins.values(), Kind.WIN))
+    way = lookup.clause(wins.values(), Kind.WIN) or start
+    if start and not any(lookup.change(event, Kind.LOST_MESSAGE) for event in root.events):
+        # Also tell why one of the two servers has missed the term.
+        is_behind = lookup.server(lookup.record.part).current_term < change.term
+        behind = lookup.record.part if is_behind else change.source
+        missed = lookup.losses(lookup.past.branch[start.events[0]].part, [behind], start.events[0])
+        root = root if {*missed.events} & {*root.events} else together(root, missed)
+    return root, way
 
 
 def _shorter_log(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     log = lookup.server(lookup.record.part).log
     for entry in log.slice_with_compacted(values.last_index, values.last_index):
-        copies = lookup.copies(entry, change.servers)
-        return _in_order(
-            lookup.absence(entry, [change.source]), together(lookup.creation(entry), copies)
-        )
+        fault, created = lookup.absence(entry, [change.source])
+        return _in_order(fault, created, lookup.copies(entry, change.servers))
     return _NONE
 
 
@@ -149,7 +153,7 @@ def _request(lookup: RootLookup, change: Change, _: ExplanationValues) -> Backgr
 
 def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     for entry in change.entries[:1] or _entries_of_sender(lookup, values.index):
-        created = lookup.creation(entry)
+        fault, created = lookup.absence(entry, [*change.servers])
         if entry.command:
             origin = of_causes(
                 attempts_before(lookup.past, entry.command.client, min(created.events, default=0))[
@@ -158,7 +162,7 @@ def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> B
             )
         else:
             origin = lookup.clause(created.events, Kind.WIN)
-        return _in_order(lookup.absence(entry, [*change.servers]) or origin, created)
+        return _in_order(fault or origin, created)
     return _NONE
 
 
@@ -169,7 +173,7 @@ def _conflict(lookup: RootLookup, change: Change, values: ExplanationValues) -> 
         old, new = sorted(pair, key=lambda entry: entry.term)
         wins = lookup.became(Leader, new.term)
         return (
-            together(lookup.creation(old), lookup.absence(old, [*wins] or [change.source])),
+            together(*lookup.absence(old, [*wins] or [change.source])),
             together(lookup.clause(wins.values(), Kind.WIN), lookup.creation(new)),
         )
     return _NONE
@@ -194,12 +198,36 @@ def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Ba
     return _NONE
 
 
+def _heartbeat(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
+    """Tell why a leader sends entries again, or else what its heartbeats announce."""
+    for flight in lookup.record.flights if change.kind is Kind.RESEND else ():
+        for entry in getattr(flight.message, "entries", ())[:1]:
+            fault, created = lookup.absence(entry, [flight.target])
+            since = max(created.events, default=lookup.number)
+            return _in_order(fault or lookup.losses(flight.target, [values.me], since), created)
+    won = lookup.leader_since(values.me, lookup.number)
+    committed = lookup.last_change("commit", values.me, lookup.number)
+    return lookup.clause([won], Kind.WIN), lookup.result(committed) if committed > won else UNKNOWN
+
+
+def _of_client(lookup: RootLookup) -> Background:
+    """Tell a client's previous attempt, and what became of it."""
+    attempts = attempts_before(lookup.past, lookup.record.part, lookup.number)[-1:]
+    if not attempts or lookup.change(lookup.number, Kind.REQUEST):
+        return _NONE
+    ending = lookup.record.cause if lookup.flight else lookup.arrival(attempts[0].event)
+    if (append := lookup.change(ending, Kind.APPEND)) is not None:
+        fault, created = lookup.absence(append.entries[0], [*lookup.moment.servers])
+        return _in_order(fault or of_causes(attempts), created)
+    return of_causes(attempts), lookup.result(lookup.deciding(ending))
+
+
 def _response(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Background:
     decided = lookup.deciding(lookup.record.cause)
     if decided < 0 or not lookup.change(decided, Kind.REJECTION, Kind.REFUSAL, Kind.COPY):
         return _NONE
     sender = lookup.at(decided)
-    return together(*background_of(sender, main_change(sender))), lookup.result(decided)
+    return _in_order(*background_of(sender, main_change(sender)), lookup.result(decided))
 
 
 _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Background]] = {
@@ -229,6 +257,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     why.HOLD_COMMIT: _commit,
     why.FOLLOWER_COMMITS: _commit,
     why.COUNT_COPY: _commit,
+    why.SEND_HEARTBEAT: _heartbeat,
     why.BACK_OFF: _response,
     why.NOTE_REFUSAL: _response,
 }

@@ -6,12 +6,13 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.causes.request_attempts import attempts_before
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.events.outcomes import single_event_headline
+from raftviz.core.explain.findings.copies import holders
 from raftviz.core.explain.findings.receipts import last_response, ticket_holder
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.event_answers import loss_words
 from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, of_causes, together
 from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import as_sentence
+from raftviz.core.explain.wordings.count_text import concludes
 from raftviz.core.explain.wordings.waiting_clients import reasons_of_clients
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEntry
@@ -27,11 +28,12 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
         return None
     after, sent = moment_after(lookup.moment, lookup.position_after), attempts[-1].event
     start, way, rule = of_causes(attempts), UNKNOWN, ""
+    arrival = lookup.arrival(sent) if client.operation else lookup.deciding(lookup.record.cause)
     appended = lookup.past.facts.last(("appended for", client.id), lookup.position_after)
     if appended and appended[0] > attempts[0].event and (entry := lookup.past.entry_at(*appended)):
-        start = together(start, lookup.creation(entry))
-        way, rule = _fate(lookup, entry, after.branch[appended[0]].part)
-    elif (arrival := _arrival(lookup, client, sent)) >= 0:
+        origin, way, rule = _fate(lookup, entry, after.branch[appended[0]].part)
+        start = together(start, origin)
+    elif arrival >= 0:
         way = lookup.result(arrival)
         rule = next((because.reason.rule for because in after.branch[arrival].because), "")
     if client.operation is None:
@@ -49,36 +51,31 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
     return WhyAnswer(question, (start, way, end), last, rule)
 
 
-def _arrival(lookup: RootLookup, client: Client, sent: int) -> int:
-    """Return the event that has answered a request outside the log, or else its arrival or loss, or -1."""
-    if client.operation is None:
-        return lookup.deciding(lookup.record.cause)
-    ending = lookup.past.branch.ending_of(lookup.past.branch[sent].flights[0].id)
-    return -1 if ending is None or ending > lookup.number else ending
-
-
-def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[WhySentence, str]:
-    """Tell how an entry was committed or deleted, or whom it has not reached. Also return the rule."""
-    after = moment_after(lookup.moment, lookup.position_after)
+def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[WhySentence, WhySentence, str]:
+    """Tell how far an entry came, and whether it was committed or deleted. Also return the deciding rule."""
+    after, rule = moment_after(lookup.moment, lookup.position_after), why.LEADER_COMMITS.rule
     committed = after.committed.event_of(entry.index, entry.term)
     if committed is not None:
-        if (commit := lookup.change(committed, Kind.COMMIT)) is None:
-            return lookup.result(committed), why.LEADER_COMMITS.rule
-        text = ChangeText(replace(commit, entries=(entry,)), after).with_reason
-        copies = lookup.copies(entry, commit.counted or ())
-        return WhySentence(text, (committed, *copies.events)), why.LEADER_COMMITS.rule
-    lacking = [
-        server
-        for server in after.servers
-        if server != leader and not lookup.copies(entry, [server])
-    ]
-    absence = lookup.absence(entry, lacking)
+        way = lookup.result(committed)
+        if commit := lookup.change(committed, Kind.COMMIT):
+            text = ChangeText(replace(commit, entries=(entry,)), after).with_reason
+            way = WhySentence(text, (committed, *lookup.copies(entry, commit.counted or ()).events))
+        return lookup.creation(entry), way, rule
+    having = holders(entry, after, after.count)
+    lacking = [server for server in after.servers if not lookup.copies(entry, [server])]
+    origin = together(*lookup.absence(entry, lacking))
     last = event_of(lookup.past, after, PickedEntry(leader, entry.index, entry.term))
     deletion = lookup.change(last, Kind.DELETION, Kind.LOST_ENTRIES) if last else None
     if deletion is None:
-        return absence or lookup.copies(entry, after.servers), why.LEADER_COMMITS.rule
+        template = "The entry is on {count} of {all} <servers>, and no <leader> has committed it."
+        text = lookup.say(template, count=len(having), all=len(after.servers))
+        is_known = concludes(after) and not after.history.is_recording
+        return (
+            origin,
+            WhySentence(text, lookup.copies(entry, having).events) if is_known else UNKNOWN,
+            rule,
+        )
     deletion = replace(deletion, entries=(entry,))
-    deleted = ChangeText(deletion, after).with_reason
-    text = paragraph(as_sentence(absence.text), deleted, loss_words(lookup, deletion))
+    text = paragraph(ChangeText(deletion, after).with_reason, loss_words(lookup, deletion))
     rule = deletion.because.reason.rule if deletion.because else ""
-    return WhySentence(text, (deletion.number, *absence.events)), rule
+    return origin, WhySentence(text, (deletion.number,)), rule

@@ -2,9 +2,8 @@
 
 from msgspec.structs import replace
 
-from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import INTERRUPTIONS, Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.context import rank
 from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.setting_causes import setting_causes
 from raftviz.core.explain.events.outcomes import event_headline
@@ -27,9 +26,13 @@ from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.waves import wave_at
-from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.events import Acted, Lost, TimedOut
+from raftviz.core.sim.fault_reasons import PARTITION
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
-from raftviz.raft.sentences import Phrase, paragraph, say, split_reason
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, paragraph, say, split_reason
 
 BY_ACTION = "You or a scenario performed this action."
 
@@ -58,6 +61,11 @@ _QUESTIONS = {
 }
 """What follows “Why did S1”. For other changes, the question quotes the headline."""
 
+_VOTE_CHECK = (
+    "{me} had not <voted> for another server[ in <term> {term}], and the log of {other} was at least as "
+    "up-to-date[: it {their_log}, and the log of {me} {my_log}]."
+)
+
 _SAID_BY_TITLE = (
     why.START_ELECTION, why.REFUSE_VOTE_ALREADY_VOTED, why.NOTE_REFUSAL, why.BACK_OFF, why.LEADER_APPENDS,
 )  # fmt: skip
@@ -67,16 +75,25 @@ _SAID_BY_TITLE = (
 def event_answer(lookup: RootLookup) -> WhyAnswer:
     """Return the answer about an event, and about the other servers that its headline names."""
     number, moment = lookup.number, lookup.moment
-    change, companions = _headline_change(lookup)
+    change, companions, headline = _headline_change(lookup)
     root, way = background_of(lookup, change)
+    question, check = _question(lookup, change), _check(lookup, change)
+    if not question:
+        fact = split_reason(headline.items[0])[0]
+        question = say("{fact} Why?", fact=fact)
+        check = paragraph(*(item for item in check.items if str(item) != str(fact)))
     if isinstance(lookup.record.event, Acted) and not way:
         way = WhySentence(say(BY_ACTION), (number,))
-    question, check = _question(lookup, change), _check(lookup, change)
+    check = check or (
+        NOTHING_SAID
+        if isinstance(lookup.record.event, Acted)
+        else event_sentence(lookup.record, lookup.naming)
+    )
     because = change.because or next(iter(lookup.record.because), None)
     rule = because.reason.rule if because else ""
     if others := {*change.servers} - {lookup.record.part}:
         check = paragraph(
-            check, say("The same applied to {others}.", others=moment.naming.mentions(others))
+            check, say("{others} followed the same rule.", others=moment.naming.mentions(others))
         )
     milestone = milestone_at(moment.history, moment.branch, number)
     if milestone and milestone.kind is MilestoneKind.TIE:
@@ -88,34 +105,37 @@ def event_answer(lookup: RootLookup) -> WhyAnswer:
     return WhyAnswer(question, sentences, number, rule, compared_entries(lookup, change))
 
 
-def _headline_change(lookup: RootLookup) -> tuple[Change, list[int]]:
-    """Return the change that a headline tells, with all its servers, and the events of the other servers."""
-    number, moment, main = lookup.number, lookup.moment, main_change(lookup)
-    after = moment_after(moment, number + 1)
+def _headline_change(lookup: RootLookup) -> tuple[Change, list[int], Phrase]:
+    """Return the change that a headline tells with all its servers, the events of the others, and its words."""
+    number, main = lookup.number, main_change(lookup)
+    after = moment_after(lookup.moment, number + 1)
     wave = None if after.network.is_whiteboard else wave_at(after)
-    for clause in wave_clauses(wave) if wave else ():
+    clauses = wave_clauses(wave) if wave else []
+    for clause in clauses:
         for change in clause.changes:
-            if (
-                change.number == number
-                and change.kind in _QUESTIONS
-                and rank(change) <= max(rank(main), Kind.COMMIT)
-            ):
-                others = [other for other in clause.changes if other.servers != change.servers]
-                servers = tuple(sorted({other.record.part for other in clause.changes}))
-                return replace(change, servers=servers), [other.number for other in others]
-    return main, []
+            if change.number != number or not (clause is clauses[0] or change.kind is main.kind):
+                continue
+            headline = Voice(lookup.naming).tell(clause)
+            if not clause.who or change.kind not in _QUESTIONS:
+                return (
+                    replace(main, kind=change.kind) if change.kind is Kind.RESEND else main,
+                    [],
+                    headline,
+                )
+            others = [other.number for other in clause.changes if other.servers != change.servers]
+            return replace(change, servers=tuple(sorted(clause.who))), others, headline
+    if clauses and not clauses[0].changes and lookup.record.has(why.SEND_HEARTBEAT):
+        return main, [], Voice(lookup.naming).tell(clauses[0])
+    return main, [], event_headline(after).phrase
 
 
 def _question(lookup: RootLookup, change: Change) -> Phrase:
-    text = ChangeText(change, lookup.moment)
+    text, voice = ChangeText(change, lookup.moment), Voice(lookup.naming)
     if change.kind in _QUESTIONS and text.wording.past and not change.record.has(why.STAY_LEADER):
-        return Voice(lookup.naming).phrase(
-            text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?")
-        )
-    headline = (
-        text.sentence or event_headline(moment_after(lookup.moment, lookup.number + 1)).phrase
-    )
-    return say("{fact} Why?", fact=split_reason(headline.items[0])[0])
+        return voice.phrase(text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?"))
+    if change.because and change.because.template == why.COUNT_VOTE.sentence:
+        return voice.phrase(text.worded("Why does {me} need more <votes>?"))
+    return NOTHING_SAID
 
 
 def _check(lookup: RootLookup, change: Change) -> Phrase:
@@ -125,28 +145,59 @@ def _check(lookup: RootLookup, change: Change) -> Phrase:
     text = ChangeText(replace(change, servers=(record.part,)), after)
     if isinstance(record.event, Lost) or not record.because:
         return event_sentence(record, lookup.naming)
-    if record.part <= 0 or record.has(why.COUNT_VOTE) and change.kind is not Kind.WIN:
+    if change.kind is Kind.RESEND:
+        return say("A <leader> sends entries again until the follower confirms them.")
+    is_count = because is not None and because.template == why.COUNT_VOTE.sentence
+    if record.has(PARTITION) or is_count:
         return event_headline(after).phrase
+    if change.kind in INTERRUPTIONS:
+        return paragraph(*(item for reason in record.because for item in reason.phrase.items[:2]))
     if because is None or count_text.is_unusual(record, after) or change.kind is Kind.DECISION:
         return paragraph(*(reason.phrase for reason in titled_reasons(record)))
-    if because.template not in (because.reason.sentence, because.reason.retry):
-        return because.phrase
     return _usual_check(lookup, text, because)
 
 
 def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation) -> Phrase:
-    match text.change.kind:
-        case Kind.WIN | Kind.COMMIT | Kind.STEP_DOWN | Kind.GIVE_UP:
-            return paragraph(text.with_reason, *text.remark.items[:1])
-        case Kind.DELETION if because.reason is why.REPLACE_ENTRIES:
-            template = "{fact}[, <because> {index:entry} had another <term> in the log of {other}]."
-            reason = lookup.say(
-                template,
-                fact=text.sentence.clause,
-                index=because.values["conflict"],
-                other=text.change.source,
+    """Shorten a recorded reason to its check, and add the values that its sentences omit."""
+    record, change = lookup.record, text.change
+    if because.template not in (because.reason.sentence, because.reason.retry):
+        return because.phrase
+    if change.kind in (Kind.WIN, Kind.COMMIT, Kind.STEP_DOWN, Kind.GIVE_UP):
+        return paragraph(
+            text.with_reason, text.remark.items[0] if change.kind is Kind.WIN else text.remark
+        )
+    if change.kind is Kind.DELETION and because.reason is why.REPLACE_ENTRIES:
+        old = change.entries[0]
+        reason = lookup.say(
+            "{fact}[, <because> its {index:entry} was from <term> {old}, but that of {other} from term {new}].",
+            fact=text.sentence.clause,
+            index=old.index,
+            old=old.term,
+            other=change.source,
+            new=(new := lookup.past.entry_at(lookup.number, old.index)) and new.term,
+        )
+        return paragraph(
+            reason if new and change.source else because.title, loss_words(lookup, change)
+        )
+    if isinstance(record.before, Host) and not lookup.past.history.is_recording:
+        if because.reason is why.START_ELECTION and isinstance(record.event, TimedOut):
+            waited = duration_words(record.before.timer_us - record.before.timer_from_us)
+            return paragraph(
+                because.title, say("Its election <timeout> was {waited}.", waited=waited)
             )
-            return paragraph(reason, loss_words(lookup, text.change))
+        if (
+            because.reason is why.GRANT_VOTE
+            and lookup.flight
+            and isinstance(request := lookup.flight.message, RequestVoteRequest)
+        ):
+            log = record.before.server.log
+            ends = {
+                "last_index": log.last_index,
+                "last_term": log.last_term,
+                "their_index": request.last_log_index,
+                "their_term": request.last_log_term,
+            }
+            return replace(because, values={**because.values, **ends}).say(_VOTE_CHECK)
     return paragraph(*because.phrase.items[: 1 if because.reason in _SAID_BY_TITLE else 2])
 
 

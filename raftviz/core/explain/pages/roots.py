@@ -18,14 +18,13 @@ from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.pages.answer import WhySentence
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.clauses import Voice, join_clauses, shared
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.waves import only_saves
 from raftviz.core.sim.events import Acted, Lost, TimedOut
 from raftviz.core.sim.history import Moment
 from raftviz.raft.extensions.reasons import START_AFTER_PRE_VOTES
 from raftviz.raft.log import Entry
-from raftviz.raft.sentences import as_phrase, enumerated, joined, say
+from raftviz.raft.sentences import as_phrase, enumerated, joined, needing, say
 from raftviz.raft.server import Candidate, Follower, Leader, Server
 
 UNKNOWN = WhySentence()
@@ -35,13 +34,20 @@ _MOST_LOSSES = 20
 
 _MOST_FAULTS = 3
 
+_MOST_TERMS = 4
+"""The root of an election is searched in this number of earlier terms."""
+
+Background = tuple[WhySentence, WhySentence]
+"""The root of an event, and what happened between them. Either can be ``UNKNOWN``."""
+
 
 def together(*parts: WhySentence) -> WhySentence:
     """Join clauses in the order of their events."""
     ordered = sorted(dict.fromkeys(filter(None, parts)), key=lambda part: part.events[:1])
     events = dict.fromkeys(event for part in ordered for event in part.events)
     texts = [text for part in ordered for text in joined("; ", [part.text]).items]
-    if len({text.subject for text in texts}) == 1 and "subclause" not in texts[0].ideas:
+    is_simple = all("subclause" not in text.ideas for text in texts[:-1])
+    if len({text.subject for text in texts}) == 1 and is_simple:
         return WhySentence(join_clauses(texts), (*events,))
     return WhySentence(joined("; ", texts), (*events,))
 
@@ -75,6 +81,11 @@ class RootLookup(CauseLookup):
         is_save = event >= 0 and only_saves(self.past.branch[event])
         return self.past.branch[event].cause if is_save else event
 
+    def arrival(self, sent: int) -> int:
+        """Return the event in which the request of a client's event has arrived or was lost, or -1."""
+        ending = self.past.branch.ending_of(self.past.branch[sent].flights[0].id)
+        return -1 if ending is None or ending > self.number else ending
+
     def change(self, event: int, *kinds: Kind) -> Change | None:
         """Return the first change of an event that has one of these kinds."""
         changes = changes_of(self.past.branch[event], event) if event >= 0 else ()
@@ -103,6 +114,10 @@ class RootLookup(CauseLookup):
 
     def result(self, event: int) -> WhySentence:
         """Tell an event by its recorded reasons."""
+        if isinstance(self.event_at(event), Lost):
+            return WhySentence(
+                event_sentence(self.past.branch[event], self.naming).clause, (event,)
+            )
         return (
             WhySentence(outcome(self.past.branch[event], self.naming), (event,))
             if event >= 0
@@ -129,36 +144,36 @@ class RootLookup(CauseLookup):
                 return
             since = number
 
-    def losses(
+    def _faults(
         self, server: int, others: Iterable[int], since: int, entry: Entry | None = None
-    ) -> WhySentence:
-        """Tell the faults that have lost a server's messages to others after the event ``since``."""
-        faults: dict[int, Cause] = {}
-        targets, single = {}, UNKNOWN
+    ) -> tuple[WhySentence, dict[int, int]]:
+        """Tell what has lost a server's messages after an event. Also return the loss of each receiver."""
+        faults: dict[str, Cause] = {}
+        losses = {}
         for other in others:
             for number, lost in self._first_loss(server, other, since, entry):
-                causes = [*causes_of_ending(self.at(number), lost.flight)]
-                if lost.why == "dropped" or not causes:
-                    words = event_sentence(self.past.branch[number], self.naming).clause
-                    single = single or WhySentence(words, (number,))
-                elif causes[-1].event in faults or len(faults) < _MOST_FAULTS:
-                    fault = causes[-1]
-                    if lost.why == "loss":
-                        fault = Cause(fault.event, "the network lost messages at random")
-                    # One action can cut several links, whose words differ.
-                    if str(faults.setdefault(fault.event, fault).words) == str(fault.words):
-                        targets[other] = number
-        if not faults:
-            return single
-        events = sorted(faults)
+                fault = [Cause(-1, ""), *causes_of_ending(self.at(number), lost.flight)][-1]
+                if lost.why == "loss":
+                    fault = Cause(fault.event, "the network lost messages at random")
+                elif lost.why == "dropped":
+                    fault = Cause(number, "you or a scenario dropped messages")
+                if fault.words and (str(fault.words) in faults or len(faults) < _MOST_FAULTS):
+                    faults.setdefault(str(fault.words), fault)
+                    losses[other] = number
+        ordered = sorted(faults.values(), key=lambda fault: fault.event)
+        events = tuple(fault.event for fault in ordered if fault.event >= 0)
+        return WhySentence(enumerated(fault.words for fault in ordered), events), losses
+
+    def losses(self, server: int, others: Iterable[int], since: int) -> WhySentence:
+        """Tell which of these others a server has not reached after the event ``since``, and why."""
+        faults, losses = self._faults(server, others, since)
+        if not losses:
+            return UNKNOWN
+        template = "{faults}, so {targets} did not hear from {server}"
         words = self.say(
-            "{faults}, so {what} from {server} did not reach {targets}",
-            faults=enumerated(faults[event].words for event in events),
-            what=entries_words([entry]) if entry else "a message",
-            server=server,
-            targets=self.naming.mentions(targets),
+            template, faults=faults.text, targets=self.naming.mentions(losses), server=server
         )
-        return WhySentence(words, (*(event for event in events if event >= 0), *targets.values()))
+        return WhySentence(words, (*faults.events, *losses.values()))
 
     def stop_since(self, server: int, since: int) -> WhySentence:
         """Tell that a server was crashed or paused at some time after an event."""
@@ -175,17 +190,27 @@ class RootLookup(CauseLookup):
             for event, server in self.past.facts.backwards((role, term), self.position_after)
         }
 
-    def silence(self) -> WhySentence:
+    def silence(self, terms: int = _MOST_TERMS) -> WhySentence:
         """Tell why the server of this election, or of this request for pre-votes, heard from no leader."""
         record, me = self.record, self.record.part
         if record.has(START_AFTER_PRE_VOTES):
             asked = self.last_change("pre_asked", me, self.number)
-            return self.at(asked).silence() if asked >= 0 else UNKNOWN
+            return self.at(asked).silence(terms) if asked >= 0 else UNKNOWN
         if isinstance(record.event, Acted):
             return WhySentence(self.say("{me} was made to time out", me=me), (self.number,))
-        server, since = self.server(me), record.cause
-        if not isinstance(record.event, TimedOut) or since < 0:
+        server = self.server(me)
+        if record.cause < 0 and not (server.current_term or self.past.history.is_recording):
+            return WhySentence(say("the cluster started without a <leader>"))
+        if not isinstance(record.event, TimedOut) or record.cause < 0:
             return of_causes(causes_of(self.past, self.number, record)[:1])
+        found = self._fault_since(server, record.cause)
+        if not found and terms and self.failed_election():
+            start = min(self.became(Candidate, server.current_term).values())
+            return self.at(start).silence(terms - 1)
+        return found
+
+    def _fault_since(self, server: Server, since: int) -> WhySentence:
+        me = server.id
         if leader := server.leader_id:
             return self._silent_leader(leader, since)
         servers = self.past.history.servers_at(self.past.branch, self.number)
@@ -197,17 +222,18 @@ class RootLookup(CauseLookup):
             if leader != me and (found := self._silent_leader(leader, since)):
                 return found
         lost_responses = filter(None, (self.losses(other, [me], since) for other in servers))
-        return self.clause([since], *INTERRUPTIONS, Kind.STEP_DOWN) or next(lost_responses, UNKNOWN)
+        return self.clause([since], *INTERRUPTIONS) or next(lost_responses, UNKNOWN)
 
     def _silent_leader(self, leader: int, since: int) -> WhySentence:
-        lost = self.losses(leader, [self.record.part], since)
         if stop := self.stop_since(leader, since):
-            stop = WhySentence(say("the <leader> {stop}", stop=stop.text), stop.events)
-        return (
-            stop
-            or lost
-            or self.clause([self.last_change("role", leader, self.number)], Kind.STEP_DOWN)
-        )
+            if isinstance(self.at(stop.events[0]).server(leader).role, Leader):
+                return WhySentence(say("the <leader> {stop}", stop=stop.text), stop.events)
+            return stop
+        lost = self.losses(leader, [self.record.part], since)
+        change = self.change(self.last_change("role", leader, self.number), Kind.STEP_DOWN)
+        if lost or change is None:
+            return lost
+        return WhySentence(ChangeText(change, self.moment).with_reason.clause, (change.number,))
 
     def election(self, term: int, candidate: int = 0) -> tuple[WhySentence, WhySentence]:
         """Tell the root and the start of a candidate's election, or else of the first election of a term."""
@@ -274,20 +300,28 @@ class RootLookup(CauseLookup):
             (change.number for change in changes if entry in change.entries), Kind.COPY, entry=entry
         )
 
-    def absence(self, entry: Entry, servers: list[int]) -> WhySentence:
-        """Tell why these servers lacked an entry."""
+    def absence(self, entry: Entry, servers: list[int]) -> Background:
+        """Tell the fault because of which these servers lacked an entry, and how far the entry came."""
+        created = self.creation(entry)
         for server in servers:
             cut = self.past.facts.last(("stored", "cut", server), self.number)
             lost = self.change(cut[0], Kind.LOST_ENTRIES) if cut else None
             if lost and entry in lost.entries:
-                return self.result(lost.number)
-        for event in self.creation(entry).events:
-            leader = self.past.branch[event].part
-            # After its leadership, a server sends no entries.
-            end = self.past.facts.last(("led", leader, entry.term), self.number)
-            if end is None:
-                return self.losses(leader, servers, event, entry)
-            return self.at(end[0]).losses(leader, servers, event, entry) or self.clause(
-                end[:1], Kind.CRASH, Kind.STEP_DOWN
-            )
-        return UNKNOWN
+                return self.result(lost.number), created
+        if not created:
+            return UNKNOWN, UNKNOWN
+        leader = self.past.branch[created.events[0]].part
+        # After its leadership, a server sends no entries.
+        end = self.past.facts.last(("led", leader, entry.term), self.number)
+        faults, losses = (self.at(end[0]) if end else self)._faults(
+            leader, servers, created.events[0] - 1, entry
+        )
+        if not losses:
+            return self.clause(end[:1] if end else (), Kind.CRASH), created
+        template = "{created}, but did not reach {targets}"
+        words = say(
+            template,
+            created=created.text,
+            targets=needing("subclause", self.naming.mentions(losses)),
+        )
+        return faults, WhySentence(words, (*created.events, *losses.values()))
