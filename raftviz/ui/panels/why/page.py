@@ -83,6 +83,7 @@ class WhyPage(IndexedView[CausalityIndex]):
             row.event_chosen.connect(self._ask_on)
             row.label.word_wanted.connect(self.word_wanted)
         self.rule = RuleLabel(self)
+        self.rule.setProperty("tone", "muted")
 
     def _lay_out(self) -> None:
         self.back = link_button("‹ Back", lambda: self.turn(-1), tip="Show the previous question.")
@@ -100,7 +101,7 @@ class WhyPage(IndexedView[CausalityIndex]):
             self.rule,
             row_layout(None, self.steps, self.go, self.likely, None, margins=0, spacing=12),
             margins=(18, 10, 16, 6),
-            spacing=5,
+            spacing=7,
         )
 
     def set_theme(self, theme: Theme) -> None:

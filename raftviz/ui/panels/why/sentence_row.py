@@ -11,7 +11,7 @@ from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.layouts import row_layout
 
-_SCALE = 1.25
+_SCALE = 1.33
 
 
 class _SentenceLabel(GlossaryLabel):
@@ -58,7 +58,7 @@ class SentenceRow(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         """Draw the number as a disc, like that in the diagram."""
-        radius = self.label.fontMetrics().height() // 2
+        radius = self.label.fontMetrics().height() // 2 + 2
         self.number.setStyleSheet(
             f"QPushButton {{ background: {theme.accent}; color: {theme.surface}; font-weight: bold;"
             f" padding: 0; border: 2px solid {theme.surface}; border-radius: {radius}px }}"
