@@ -15,6 +15,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
+from raftviz.raft.messages import carries_data
 from raftviz.raft.server import Candidate, Leader
 
 _NONE = UNKNOWN, UNKNOWN
@@ -84,6 +85,8 @@ def _timeout(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Backg
 
 def _count(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     root, start = lookup.election(values.term, values.me)
+    if start and (failed := lookup.at(start.events[0]).failed_election()):
+        root = together(root, failed)
     return root, together(start, lookup.votes(values.term, values.me, change.counted or ()))
 
 
@@ -123,9 +126,9 @@ def _newer_term(lookup: RootLookup, change: Change, _: ExplanationValues) -> Bac
     return root, way
 
 
-def _shorter_log(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
+def _shorter_log(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     log = lookup.server(lookup.record.part).log
-    for entry in log.slice_with_compacted(values.last_index, values.last_index):
+    for entry in log.slice_with_compacted(log.last_index, log.last_index):
         fault, created = lookup.absence(entry, [change.source])
         return _in_order(fault, created, lookup.copies(entry, change.servers))
     return _NONE
@@ -148,7 +151,10 @@ def _lost_quorum(lookup: RootLookup, _change: Change, values: ExplanationValues)
 def _request(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     attempts = attempts_before(lookup.past, change.source, lookup.position_after_cause)
     wins = lookup.clause(lookup.became(Leader, change.term).values(), Kind.WIN)
-    return _in_order(wins, of_causes(attempts))
+    left = lookup.clause(
+        [lookup.last_change("role", lookup.record.part, lookup.number)], Kind.STEP_DOWN, Kind.CRASH
+    )
+    return _in_order(left or wins, *(of_causes([attempt]) for attempt in attempts))
 
 
 def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
@@ -200,9 +206,10 @@ def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Ba
 
 def _heartbeat(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     """Tell why a leader sends entries again, or else what its heartbeats announce."""
-    for flight in lookup.record.flights if change.kind is Kind.RESEND else ():
+    flights = [flight for flight in lookup.record.flights if carries_data(flight.message)]
+    for flight in flights if change.kind is Kind.RESEND else ():
         for entry in getattr(flight.message, "entries", ())[:1]:
-            fault, created = lookup.absence(entry, [flight.target])
+            fault, created = lookup.absence(entry, [sent.target for sent in flights])
             since = max(created.events, default=lookup.number)
             return _in_order(fault or lookup.losses(flight.target, [values.me], since), created)
     won = lookup.leader_since(values.me, lookup.number)
@@ -235,6 +242,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     extensions.ASK_PRE_VOTES: _timeout,
     extensions.START_AFTER_PRE_VOTES: _timeout,
     extensions.GRANT_PRE_VOTE: _pre_vote,
+    extensions.REFUSE_PRE_VOTE_TERM: _pre_vote,
     why.WIN_ELECTION: _count,
     why.COUNT_VOTE: _count,
     why.GRANT_VOTE: _vote,

@@ -10,7 +10,7 @@ from raftviz.core.explain.findings.copies import holders
 from raftviz.core.explain.findings.receipts import last_response, ticket_holder
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.event_answers import loss_words
-from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, of_causes, together
+from raftviz.core.explain.pages.roots import UNKNOWN, Background, RootLookup, of_causes, together
 from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.explain.wordings.count_text import concludes
 from raftviz.core.explain.wordings.waiting_clients import reasons_of_clients
@@ -32,7 +32,7 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
     appended = lookup.past.facts.last(("appended for", client.id), lookup.position_after)
     if appended and appended[0] > attempts[0].event and (entry := lookup.past.entry_at(*appended)):
         origin, way, rule = _fate(lookup, entry, after.branch[appended[0]].part)
-        start = together(start, origin)
+        start = together(*(of_causes([attempt]) for attempt in attempts), *origin)
     elif arrival >= 0:
         way = lookup.result(arrival)
         rule = next((because.reason.rule for because in after.branch[arrival].because), "")
@@ -51,7 +51,7 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
     return WhyAnswer(question, (start, way, end), last, rule)
 
 
-def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[WhySentence, WhySentence, str]:
+def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[Background, WhySentence, str]:
     """Tell how far an entry came, and whether it was committed or deleted. Also return the deciding rule."""
     after, rule = moment_after(lookup.moment, lookup.position_after), why.LEADER_COMMITS.rule
     committed = after.committed.event_of(entry.index, entry.term)
@@ -60,10 +60,9 @@ def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[WhySentence, W
         if commit := lookup.change(committed, Kind.COMMIT):
             text = ChangeText(replace(commit, entries=(entry,)), after).with_reason
             way = WhySentence(text, (committed, *lookup.copies(entry, commit.counted or ()).events))
-        return lookup.creation(entry), way, rule
+        return (UNKNOWN, lookup.creation(entry)), way, rule
     having = holders(entry, after, after.count)
-    lacking = [server for server in after.servers if not lookup.copies(entry, [server])]
-    origin = together(*lookup.absence(entry, lacking))
+    origin = lookup.absence(entry, [*after.servers])
     last = event_of(lookup.past, after, PickedEntry(leader, entry.index, entry.term))
     deletion = lookup.change(last, Kind.DELETION, Kind.LOST_ENTRIES) if last else None
     if deletion is None:

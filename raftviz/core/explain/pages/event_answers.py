@@ -29,6 +29,7 @@ from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.events import Acted, Lost, TimedOut
 from raftviz.core.sim.fault_reasons import PARTITION
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import RequestVoteRequest
@@ -96,9 +97,12 @@ def event_answer(lookup: RootLookup) -> WhyAnswer:
             check, say("{others} followed the same rule.", others=moment.naming.mentions(others))
         )
     milestone = milestone_at(moment.history, moment.branch, number)
-    if milestone and milestone.kind is MilestoneKind.TIE:
-        root, way = rivals(lookup, change.term, moment.servers)
-        check = paragraph(check, ChangeText(main_change(lookup), moment, milestone).sentence)
+    joins = change.kind is Kind.ELECTION and lookup.record.part in split_votes(
+        moment.history, moment.branch, number + 1
+    )
+    if joins or (milestone and milestone.kind is MilestoneKind.TIE):
+        way = rivals(lookup, change.term, moment.servers)[1]
+        check = paragraph(check, count_text.split_vote_words(change, moment))
     check = paragraph(check, *lost_entries_words(lookup.past, number, lookup.record))
     root = together(of_causes(setting_causes(lookup.past, number)), root)
     sentences = root, way, WhySentence(check, (number, *companions))
@@ -125,7 +129,8 @@ def _headline_change(lookup: RootLookup) -> tuple[Change, list[int], Phrase]:
             others = [other.number for other in clause.changes if other.servers != change.servers]
             return replace(change, servers=tuple(sorted(clause.who))), others, headline
     if clauses and not clauses[0].changes and lookup.record.has(why.SEND_HEARTBEAT):
-        return main, [], Voice(lookup.naming).tell(clauses[0])
+        kind = Kind.RESEND if "entries" in clauses[0].values else main.kind
+        return replace(main, kind=kind), [], Voice(lookup.naming).tell(clauses[0])
     return main, [], event_headline(after).phrase
 
 
@@ -146,7 +151,7 @@ def _check(lookup: RootLookup, change: Change) -> Phrase:
     if isinstance(record.event, Lost) or not record.because:
         return event_sentence(record, lookup.naming)
     if change.kind is Kind.RESEND:
-        return say("A <leader> sends entries again until the follower confirms them.")
+        return say("A <leader> keeps sending entries until the follower confirms them.")
     is_count = because is not None and because.template == why.COUNT_VOTE.sentence
     if record.has(PARTITION) or is_count:
         return event_headline(after).phrase

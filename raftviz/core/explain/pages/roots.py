@@ -34,6 +34,9 @@ _MOST_LOSSES = 20
 
 _MOST_FAULTS = 3
 
+_LASTING = "cut", "crashed"
+"""The reasons of a loss that apply to all messages of a link."""
+
 _MOST_TERMS = 4
 """The root of an election is searched in this number of earlier terms."""
 
@@ -137,14 +140,12 @@ class RootLookup(CauseLookup):
             if number is None or not isinstance(lost := self.event_at(number), Lost):
                 return
             carried = getattr(lost.flight.message, "entries", ())
-            if lost.why != "untold" and (
-                entry is None or entry in carried or lost.why in ("cut", "crashed")
-            ):
+            if lost.why != "untold" and (entry is None or entry in carried or lost.why in _LASTING):
                 yield number, lost
                 return
             since = number
 
-    def _faults(
+    def faults(
         self, server: int, others: Iterable[int], since: int, entry: Entry | None = None
     ) -> tuple[WhySentence, dict[int, int]]:
         """Tell what has lost a server's messages after an event. Also return the loss of each receiver."""
@@ -166,10 +167,12 @@ class RootLookup(CauseLookup):
 
     def losses(self, server: int, others: Iterable[int], since: int) -> WhySentence:
         """Tell which of these others a server has not reached after the event ``since``, and why."""
-        faults, losses = self._faults(server, others, since)
+        faults, losses = self.faults(server, others, since)
         if not losses:
             return UNKNOWN
         template = "{faults}, so {targets} did not hear from {server}"
+        if any(getattr(self.event_at(loss), "why", "") not in _LASTING for loss in losses.values()):
+            template = "{faults}, so {targets} missed a message from {server}"
         words = self.say(
             template, faults=faults.text, targets=self.naming.mentions(losses), server=server
         )
@@ -308,12 +311,13 @@ class RootLookup(CauseLookup):
             lost = self.change(cut[0], Kind.LOST_ENTRIES) if cut else None
             if lost and entry in lost.entries:
                 return self.result(lost.number), created
-        if not created:
-            return UNKNOWN, UNKNOWN
+        servers = [server for server in servers if not self.copies(entry, [server])]
+        if not (created and servers):
+            return UNKNOWN, created
         leader = self.past.branch[created.events[0]].part
         # After its leadership, a server sends no entries.
         end = self.past.facts.last(("led", leader, entry.term), self.number)
-        faults, losses = (self.at(end[0]) if end else self)._faults(
+        faults, losses = (self.at(end[0]) if end else self).faults(
             leader, servers, created.events[0] - 1, entry
         )
         if not losses:
