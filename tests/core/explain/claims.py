@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.events.outcomes import (
     explained_count,
     milestone_headline,
@@ -11,7 +12,7 @@ from raftviz.core.explain.events.outcomes import (
 )
 from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent
@@ -21,6 +22,7 @@ from raftviz.raft.quorum import is_quorum
 from raftviz.raft.variants import known_variant
 from raftviz.ui.stage.model.cards.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import stage_state
+from tests.core.explain.answer_texts import ask_why
 from tests.core.explain.moments import moments
 
 
@@ -31,9 +33,12 @@ def texts(session) -> Iterator[tuple[str, int, object]]:
         milestone = milestone_at(moment.history, moment.branch, number)
         yield "caption", number, milestone_headline(moment, milestone).sentence
         yield "caption", explained_count(moment) - 1, moment_headline(moment, ()).sentence
-        page = build_page(causality, moment, PickedEvent(number))
-        yield from (("why", number, reason.sentence) for reason in page.reasons)
-        yield from (("cause", number, cause.words) for cause in page.causes)
+        page = ask_why(causality, moment, PickedEvent(number))
+        yield from (("why", number, because.phrase) for because in titled_reasons(moment.last))
+        yield from (("why", number, check.text) for check in page.sentences[-1:])
+        yield from (
+            ("cause", number, cause.words) for cause in causes_of(causality, number, moment.last)
+        )
         for flight in moment.last.flights:
             if words := message_words(moment, flight):
                 yield "message", decision_of(moment, flight), words.text

@@ -1,16 +1,13 @@
 """The explanations of all events of an eventful run, as text."""
 
-from collections.abc import Iterator
-
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page import ExplanationPage
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.sim.worlds import a_world, do, run, wait
 
 
@@ -39,14 +36,5 @@ def explanations() -> str:
     count = len(world.branch)
     moment = Moment(world.history, world.branch, count, world.time_us)
     subjects = [PickedEvent(number) for number in range(count)]
-    pages = (as_text(build_page(causality, moment, subject)) for subject in subjects)
-    lines = [line for page in pages if page is not None for line in _lines(page)]
-    return "\n".join(lines)
-
-
-def _lines(page: ExplanationPage) -> Iterator[str]:
-    yield page.title
-    yield f"    {page.about}"
-    yield from (f"    because {reason.sentence}" for reason in page.reasons)
-    yield from (f"    ← {link.words}" for link in page.causes)
-    yield from (f"    → {link.words}" for link in page.effects)
+    pages = (as_text(ask_why(causality, moment, subject)) for subject in subjects)
+    return "\n".join("\n    ".join(answer_lines(page)) for page in pages)

@@ -5,9 +5,9 @@ import pytest
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.explain.chronicle_lines import chronicle
 from tests.core.explain.moments import decision_line
 from tests.core.session.sample_runs import played
@@ -76,6 +76,6 @@ def test_a_snapshot_that_deletes_matching_entries_is_not_said_to_replace_them():
     assert "deleted all entries after entry 1" in sentence(session)
     causality = causality_indexes(session.history).of(session.branch)
     event = event_of(causality, session.moment, PickedEntry(2, 2, 1))
-    page = build_page(causality, session.moment, PickedEvent(event))
-    assert page.reasons
-    assert "different log" not in " ".join(str(reason.sentence) for reason in page.reasons)
+    page = ask_why(causality, session.moment, PickedEvent(event))
+    assert page.sentences
+    assert "different log" not in " ".join(answer_lines(page))

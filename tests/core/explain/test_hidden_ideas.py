@@ -6,10 +6,9 @@ from random import Random
 import attrs
 import pytest
 
-from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_page
+from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.events.outcomes import moment_headline
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
@@ -20,6 +19,7 @@ from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.reasons import explain
 from raftviz.raft.sentences import filled
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.session.sample_runs import played
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
@@ -78,9 +78,7 @@ def test_no_page_of_an_event_names_a_hidden_term(seed):
     *_, end = moments(seed, Secrecy(precedes_terms=True))
     causality = CausalityIndex(end.history, end.branch)
     for number in range(end.count):
-        page = shown_page(build_page(causality, end, PickedEvent(number)), end)
-        links = (f"{link.words} {link.about}" for link in page.causes)
-        text = " ".join((page.title, page.about, *links, *(why.sentence for why in page.reasons)))
+        text = " ".join(answer_lines(ask_why(causality, end, PickedEvent(number))))
         assert not re.search(WORDS["terms"], text)
 
 

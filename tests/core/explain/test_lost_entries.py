@@ -5,7 +5,6 @@ from functools import cache
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.properties.durability import lost_entries_advice
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim import fault_reasons as faults
@@ -15,6 +14,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import Reason
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.properties.forged_records import WatchedWorld, watched_with_leader
 from tests.core.sim.worlds import do, led_by, run, wait
 
@@ -36,11 +36,11 @@ def advice_in(world: World, reason: Reason) -> list[bool]:
     causality = CausalityIndex(world.history, world.branch)
     now = Moment(world.history, world.branch, len(world.branch), world.time_us)
     pages = [
-        as_text(build_page(causality, now, PickedEvent(number)))
+        as_text(ask_why(causality, now, PickedEvent(number)))
         for number, record in enumerate(world.branch.records())
         if any(because.reason is reason for because in record.because)
     ]
-    return [any(ADVICE in told.sentence for told in page.reasons) for page in pages if page]
+    return [any(ADVICE in line for line in answer_lines(page)) for page in pages if page]
 
 
 @pytest.mark.parametrize("reason", [faults.START_EMPTY, why.REJECT_MISSING, why.IGNORE_REJECTION])

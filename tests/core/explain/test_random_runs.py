@@ -1,6 +1,5 @@
-"""Causes and effects of all events in random runs with every kind of fault."""
+"""Causes of all events in random runs with every kind of fault."""
 
-from collections import defaultdict
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
@@ -120,21 +119,10 @@ class TestEveryRun:
             first_timeout = isinstance(event, TimedOut) and record.cause < 0
             assert client_woke or first_timeout or isinstance(event, Acted)
 
-    def test_effects_are_the_inverse_of_causes(self, seed: int) -> None:
-        causality = causality_of_run(seed)
-        forward = defaultdict(list)
-        for number, _, links in events_with_causes(causality):
-            for link in links:
-                if link.event >= 0:
-                    forward[link.event].append(number)
-        for number in range(len(causality.branch)):
-            assert causality.effects(number) == forward[number]
-
-    def test_the_end_of_a_message_is_an_effect_of_its_sending(self, seed: int) -> None:
-        causality = causality_of_run(seed)
-        for number, record in enumerate(causality.branch.records()):
+    def test_the_sending_of_a_message_is_a_cause_of_its_end(self, seed: int) -> None:
+        for _, record, links in events_with_causes(causality_of_run(seed)):
             if record.ended is not None:
-                assert number in causality.effects(record.cause)
+                assert record.cause in [link.event for link in links]
 
     def test_a_commit_is_caused_by_the_acknowledgements_of_a_majority(self, seed: int) -> None:
         causality = causality_of_run(seed)
@@ -189,13 +177,12 @@ def test_the_random_runs_have_commits_and_elections(reason: why.Reason) -> None:
 
 
 class TestIncrementalIndex:
-    def test_indexing_in_chunks_gives_the_same_effects(self) -> None:
+    def test_indexing_in_chunks_gives_the_same_causes(self) -> None:
         whole = causality_of_run(3)
         pieces = CausalityIndex(whole.history, whole.branch)
         while not pieces.extend(17):
             pass
-        for number in range(len(whole.branch)):
-            assert pieces.effects(number) == whole.effects(number)
+        assert events_with_causes(pieces) == events_with_causes(whole)
 
     @pytest.mark.parametrize("seed", range(runs(2, 50)))
     def test_a_branch_shares_only_the_events_before_its_fork(self, seed: int) -> None:
@@ -207,14 +194,16 @@ class TestIncrementalIndex:
         RandomUser(world, swarm=True).visit(20)
         causality = CausalityIndex(history, world.branch, root)
         causality.extend()
-        forward = defaultdict(list)
-        for number, record in enumerate(world.branch.records()):
-            for link in as_text(causes_of(causality, number, record)):
-                if link.event >= 0:
-                    forward[link.event].append(number)
         assert len(world.branch) > fork
-        for number in range(len(world.branch)):
-            assert causality.effects(number) == forward[number]
+        for server in world.hosts:
+            changed = [
+                number
+                for number, record in enumerate(world.branch.records())
+                if record.part == server
+                and record.before.server.current_term != record.after.server.current_term
+            ]
+            facts = causality.facts.backwards(("term", server), len(world.branch))
+            assert [event for event, _ in facts] == changed[::-1]
 
     def test_the_index_of_a_branch_includes_its_parent(self) -> None:
         history = run_random(4, ACTS).history
@@ -222,4 +211,4 @@ class TestIncrementalIndex:
         world = World.at(history, history.root, count=fork, new_branch="another")
         RandomUser(world, swarm=True).visit(5)
         causality = causality_indexes(history).of(world.branch)
-        assert any(causality.effects(n) for n in range(fork))
+        assert any(causality.facts.last(("term", server), fork) for server in world.hosts)

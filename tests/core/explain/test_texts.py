@@ -7,14 +7,14 @@ import re
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import (
     PickedEvent,
 )
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import STANDARD_NAMING
 from tests.as_text import as_text
-from tests.core.explain.explained_run import _lines, explanations
+from tests.core.explain.answer_texts import answer_lines, ask_why
+from tests.core.explain.explained_run import explanations
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.golden.regenerate import golden_path
 
@@ -32,10 +32,8 @@ def test_a_count_of_one_has_a_singular_noun() -> None:
     wait(world, "answered == 1")
     causality = CausalityIndex(world.history, world.branch)
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    pages = [
-        as_text(build_page(causality, moment, PickedEvent(n))) for n in range(len(world.branch))
-    ]
-    lines = [line for page in pages if page is not None for line in _lines(page)]
+    pages = [as_text(ask_why(causality, moment, PickedEvent(n))) for n in range(len(world.branch))]
+    lines = [line for page in pages if page is not None for line in answer_lines(page)]
     assert [line for line in lines if re.search(r"\b1 (vote|server)\b", line)]
     assert [line for line in lines if re.search(r"\b1 (votes|servers|entries)\b", line)] == []
 
@@ -48,10 +46,8 @@ def test_a_cluster_with_one_server_has_no_text_about_other_servers() -> None:
     run(world, 200)
     causality = CausalityIndex(world.history, world.branch)
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    pages = [
-        as_text(build_page(causality, moment, PickedEvent(n))) for n in range(len(world.branch))
-    ]
-    lines = [line for page in pages if page is not None for line in _lines(page)]
+    pages = [as_text(ask_why(causality, moment, PickedEvent(n))) for n in range(len(world.branch))]
+    lines = [line for page in pages if page is not None for line in answer_lines(page)]
     lines += [headline(record, STANDARD_NAMING).sentence for record in world.branch.records()]
     assert len(lines) > 20
     about_others = re.compile(

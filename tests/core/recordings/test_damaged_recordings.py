@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.properties.properties import Violation
 from raftviz.core.recordings.schema import ROLES
@@ -48,6 +47,7 @@ from raftviz.ui.stage.ring.screen_reader_text import described_signs, ring_text
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
 from raftviz.ui.stage.timeline.scene import timeline_picture
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import ask_why
 from tests.core.recordings.recording_builder import (
     JsonObject,
     ParsedRecording,
@@ -138,7 +138,7 @@ def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
             subjects += [PickedVote(server.id, voter, server.current_term) for voter in (1, 2, 3)]
     for subject in subjects:
         if isinstance(subject, PickedEvent | PickedViolation):
-            assert as_text(build_page(threads, moment, subject, violations)).title
+            assert as_text(ask_why(threads, moment, subject, violations)).question
         else:
             assert event_of(threads, moment, subject) in (None, *range(moment.count))
 

@@ -3,7 +3,6 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.int_columns import Columns
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
@@ -11,6 +10,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.panels.plots.data_series import Steps, origin_of, stairs
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import ask_why
 from tests.core.recordings.recording_builder import (
     assert_same_histories,
     read_history,
@@ -41,9 +41,7 @@ def test_each_event_can_be_explained(term):
     world = run_from(term)
     causality = CausalityIndex(world.history, world.branch)
     now = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    assert all(
-        as_text(build_page(causality, now, PickedEvent(number))) for number in range(now.count)
-    )
+    assert all(as_text(ask_why(causality, now, PickedEvent(number))) for number in range(now.count))
 
 
 def test_a_term_with_more_than_64_bits_is_an_error():

@@ -8,7 +8,6 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.scenario.fingerprint import trace_hash
@@ -22,6 +21,7 @@ from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tooltips import item_lines
 from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import ask_why
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played
 from tests.ui.stage.descriptions import summary
@@ -78,7 +78,7 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             str(summary(moment)),
             [(picture.servers, [sign.way.look.words for sign in picture.messages])],
             all_words(moment),
-            as_text(build_page(causality, moment, selection.PickedEvent(number), [])),
+            as_text(ask_why(causality, moment, selection.PickedEvent(number), [])),
         ]
         stage = stage_state(moment)
         for link in picked:

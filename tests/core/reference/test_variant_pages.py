@@ -4,7 +4,6 @@ import pytest
 
 from raftviz.core.compare.state_differences import StateField
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.explain.wordings.field_text import field_words, value_words, whose_words
 from raftviz.core.reference.catalogue import raft_sentence
@@ -31,6 +30,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tooltips import rules_lines
 from raftviz.ui.stage.ring.frames import cluster_picture
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.sim.worlds import a_world, do
 from tests.ui.stage.descriptions import summary
 
@@ -163,10 +163,10 @@ def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:
     session.go_to_end()
     threads = CausalityIndex(session.history, session.branch)
     threads.extend()
-    page = as_text(build_page(threads, session.moment, PickedViolation(0), session.violations))
+    page = as_text(ask_why(threads, session.moment, PickedViolation(0), session.violations))
 
     assert page is not None
-    assert any(title_of("next_index_is_len") in told.sentence for told in page.reasons)
+    assert any(title_of("next_index_is_len") in line for line in answer_lines(page))
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,6 @@
 from itertools import combinations
 
 from PySide6.QtWidgets import QApplication
-from raftviz.core.explain.pages.page_builder import build_page
 
 from raftviz.core.explain.captions.point import event_point
 from raftviz.core.explain.causes.selected_event import event_of
@@ -18,6 +17,7 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.panels.why.deciding_rule import rule_html
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tooltips import item_lines
+from tests.core.explain.answer_texts import ask_why
 
 DRAWER = PanelId.STATE_MACHINES, PanelId.CLIENTS, PanelId.TIMELINE, PanelId.PLOTS
 
@@ -40,7 +40,7 @@ def explain_last_event(moment, causality, violations):
     """Calculate the caption and *Why?*, with the deciding rule."""
     event_point(moment, [it for it in violations if it.time_us <= moment.time_us])
     rule_html(moment, LIGHT)
-    assert build_page(causality, moment, selection.PickedEvent(moment.count - 1), violations)
+    assert ask_why(causality, moment, selection.PickedEvent(moment.count - 1), violations)
 
 
 def explain_everything(moment, causality, violations):
@@ -57,7 +57,7 @@ def explain_everything(moment, causality, violations):
         elif (number := event_of(causality, moment, subject)) is not None:
             subjects[selection.PickedEvent(number)] = None
     for subject in subjects:
-        assert build_page(causality, moment, subject, violations)
+        assert ask_why(causality, moment, subject, violations)
 
 
 def show_everything(window, moment, random):

@@ -26,7 +26,9 @@ _BY_LAST_ENTRIES = why.GRANT_VOTE, why.REFUSE_VOTE_LOG_BEHIND, extensions.REFUSE
 def main_change(lookup: RootLookup) -> Change:
     """Return the most important change of an event."""
     record = lookup.record
-    nothing = Change(Kind.DETAIL, lookup.number, record, (record.part,), *record.because[:1])
+    nothing = Change(
+        Kind.DETAIL, lookup.number, record, (record.part,), next(iter(record.because), None)
+    )
     return min(changes_of(record, lookup.number), key=rank, default=nothing)
 
 

@@ -8,7 +8,6 @@ from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedVote
 from raftviz.core.sim.events import Delivered
@@ -21,6 +20,7 @@ from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest
 from raftviz.raft.reasons import Reason
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.explain.event_ids import event_id
 from tests.core.sim.worlds import do, run, wait
 from tests.ui.stage.descriptions import item_lines
@@ -81,9 +81,9 @@ def test_every_event_and_message_can_be_explained(reads: str) -> None:
     world = eventful(reads)
     causality, moment = causality_of(world), moment_of(world)
     for number, record in enumerate(world.branch.records()):
-        page = as_text(build_page(causality, moment, PickedEvent(number)))
+        page = as_text(ask_why(causality, moment, PickedEvent(number)))
         assert page is not None
-        assert "{" not in page.title
+        assert "{" not in "".join(answer_lines(page))
         assert 10 < len(headline(record, STANDARD_NAMING).sentence) < 120
         for flight in record.flights:
             assert event_of(causality, moment, PickedMessage(flight.id)) is not None

@@ -3,7 +3,6 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.clients.client import DONE
@@ -11,6 +10,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN
 from tests.as_text import as_text
+from tests.core.explain.answer_texts import ask_why, cited_events
 from tests.core.sim.worlds import do, led_by
 
 
@@ -26,10 +26,8 @@ def is_cause(setting, actions, reason):
     for _ in range(500):
         if any(because.reason is reason for because in world.branch[len(world.branch) - 1].because):
             causality = CausalityIndex(world.history, world.branch)
-            page = as_text(
-                build_page(causality, moment_of(world), PickedEvent(len(world.branch) - 1))
-            )
-            return PickedEvent(number) in [cause.target for cause in page.causes]
+            page = as_text(ask_why(causality, moment_of(world), PickedEvent(len(world.branch) - 1)))
+            return number in cited_events(page)
         world.step()
     raise AssertionError(reason)
 

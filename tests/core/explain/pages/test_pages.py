@@ -1,18 +1,12 @@
-"""Explanation pages: the subject, its causes and its effects."""
+"""The subjects of *Why?*: events, violations, fields and recordings."""
 
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.pages.navigation import (
-    LONGEST,
-    NavigationHistory,
     subject_at,
 )
-from raftviz.core.explain.pages.page import ExplanationPage, PageLink
-from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.selection import (
     PickedClient,
@@ -28,12 +22,12 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World, new_history
 from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
 from tests.as_text import as_text
-from tests.core.explain.event_ids import linked_events
+from tests.core.explain.answer_texts import ask_why, cited_events
+from tests.core.explain.event_ids import event_id
 from tests.core.recordings.recording_builder import read_bytes, write_recording
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.tools.search.random_run import run_random
@@ -45,13 +39,6 @@ def at(world: World, count: int | None = None) -> Moment:
     return Moment(world.history, world.branch, count, world.branch.time_at(count))
 
 
-def page_of(world: World, subject: Subject, count: int | None = None) -> ExplanationPage:
-    threads = CausalityIndex(world.history, world.branch)
-    page = as_text(build_page(threads, at(world, count), subject))
-    assert page is not None
-    return page
-
-
 def event_that(world: World, reason: why.Reason, part: int = 0) -> int:
     """Return the last event with a reason, for one server if that is given."""
     return max(
@@ -59,18 +46,6 @@ def event_that(world: World, reason: why.Reason, part: int = 0) -> int:
         for number, record in enumerate(world.branch.records())
         if part in (0, record.part) and any(b.reason is reason for b in record.because)
     )
-
-
-def led(world: World, page: ExplanationPage) -> list[str]:
-    return linked_events(world.branch, page.causes)
-
-
-def is_later(link: PageLink) -> bool:
-    return str(link.about).startswith("Later: ") or str(link.words).endswith("not been sent yet")
-
-
-def caused(world: World, page: ExplanationPage) -> list[str]:
-    return linked_events(world.branch, page.effects)
 
 
 @pytest.fixture(scope="module")
@@ -83,80 +58,14 @@ def answered() -> World:
 
 
 class TestEvents:
-    def test_the_title_is_the_result_and_the_subtitle_describes_the_event(
-        self, answered: World
-    ) -> None:
-        number = event_that(answered, why.LEADER_COMMITS)
-        page = page_of(answered, PickedEvent(number))
-        assert page.title == str(outcome(answered.branch[number], STANDARD_NAMING))
-        assert page.about.startswith(f"Event {number + 1} at ")
-        assert (
-            str(event_sentence(answered.branch[number], STANDARD_NAMING)).rstrip(".") in page.about
-        )
-
-    def test_each_reason_has_its_sections_and_its_rule(self, answered: World) -> None:
-        number = event_that(answered, why.LEADER_COMMITS)
-        told = page_of(answered, PickedEvent(number)).reasons[-1]
-        assert told.sentence == answered.branch[number].because[-1].sentence
-        assert told.sections == ("§5.3", "§5.4.2")
-        assert told.rule == "commit"
-
-    def test_a_page_lists_the_effects_of_its_event(self, answered: World) -> None:
-        page = page_of(answered, PickedEvent(event_that(answered, why.LEADER_COMMITS)))
-        assert "C1 request_completed" in caused(answered, page)
-        assert "S2 leader_commit_received" in caused(answered, page)
-
-    def test_effects_after_the_shown_moment_are_marked_as_later(self, answered: World) -> None:
-        number = event_that(answered, why.LEADER_COMMITS)
-        page = page_of(answered, PickedEvent(number), number + 1)
-        assert not any(is_later(step) for step in page.causes)
-        assert all(is_later(step) for step in page.effects)
-
-    def test_a_message_in_flight_is_an_effect(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        page = page_of(world, PickedEvent(len(world.branch) - 1))
-        assert len(page.effects) == 2
-        assert all(step.words.endswith("is in flight") for step in page.effects)
-
-    def test_before_a_message_is_sent_it_is_not_in_flight(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        page = page_of(world, PickedEvent(len(world.branch) - 1), 0)
-        assert [is_later(link) for link in page.effects] == [True, True]
-
-    def test_an_action_on_a_message_is_not_an_effect_of_sending_the_message(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        sent = len(world.branch) - 1
-        do(world, "hold RequestVote S1 -> S2")
-        page = page_of(world, PickedEvent(sent))
-        assert all(step.words.endswith("is in flight") for step in page.effects)
-
-    def test_the_first_event_has_no_cause(self) -> None:
-        world = a_world(3)
-        wait(world, "candidates == 1")
-        (step,) = page_of(world, PickedEvent(0)).causes
-        assert step.target is None
-
-    def test_every_link_opens_a_page(self, answered: World) -> None:
-        seen: set[Subject] = set()
-        todo: list[Subject] = [PickedEvent(len(answered.branch) - 1)]
-        while todo:
-            subject = todo.pop()
-            if subject in seen:
-                continue
-            seen.add(subject)
-            page = page_of(answered, subject)
-            todo += [s.target for s in (*page.causes, *page.effects) if s.target is not None]
-        assert len(seen) > len(answered.branch) * 0.8
+    def test_an_answer_has_the_rule_of_its_event(self, answered: World) -> None:
+        threads = CausalityIndex(answered.history, answered.branch)
+        commit = PickedEvent(event_that(answered, why.LEADER_COMMITS))
+        assert ask_why(threads, at(answered), commit).rule == "commit"
 
     def test_an_event_that_is_not_recorded_has_no_page(self, answered: World) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
-        assert as_text(build_page(threads, at(answered), PickedEvent(len(answered.branch)))) is None
+        assert as_text(ask_why(threads, at(answered), PickedEvent(len(answered.branch)))) is None
 
 
 class TestViolations:
@@ -177,20 +86,15 @@ class TestViolations:
         )
         violation = checker.violations[place]
         threads = CausalityIndex(history, world.branch)
-        page = as_text(build_page(threads, at(world), PickedViolation(place), checker.violations))
+        page = as_text(ask_why(threads, at(world), PickedViolation(place), checker.violations))
         assert page is not None
-        assert violation.property.title in page.title
-        assert [step.target for step in page.causes] == [
-            PickedEvent(violation.earlier),
-            PickedEvent(violation.event),
-        ]
-        assert all("election_won" in cause for cause in led(world, page))
-        event = as_text(
-            build_page(threads, at(world), PickedEvent(violation.event), checker.violations)
-        )
-        assert event is not None
-        assert event.effects[0].target == PickedViolation(place)
-        assert violation.property.title in event.effects[0].words
+        assert violation.property.title in page.question
+        assert page.sentences[1].events == (violation.earlier, violation.event)
+        root = world.branch[page.sentences[0].events[0]]
+        assert event_id(root) == "crash S3"
+        assert ask_why(
+            threads, at(world), PickedEvent(violation.event), checker.violations
+        ).violations
 
 
 class TestRecordings:
@@ -208,9 +112,9 @@ class TestRecordings:
             subject = todo.pop()
             if subject not in seen:
                 seen.add(subject)
-                page = as_text(build_page(threads, moment, subject, violations))
+                page = as_text(ask_why(threads, moment, subject, violations))
                 assert page is not None
-                todo += [s.target for s in (*page.causes, *page.effects) if s.target is not None]
+                todo += map(PickedEvent, cited_events(page))
         return len(seen)
 
     def test_every_event_of_the_included_recording_has_a_page(self) -> None:
@@ -222,21 +126,18 @@ class TestRecordings:
         threads = CausalityIndex(session.history, session.branch)
         session.go_to_end()
         page = as_text(
-            build_page(threads, session.moment, PickedViolation(0), session.checker.violations)
+            ask_why(threads, session.moment, PickedViolation(0), session.checker.violations)
         )
         assert page is not None
         violation = session.checker.violations[0]
-        assert [step.target for step in page.causes] == [
-            PickedEvent(violation.earlier),
-            PickedEvent(violation.event),
-        ]
+        assert {violation.earlier, violation.event} <= {*cited_events(page)}
 
     def test_unknown_values_are_called_unknown(self) -> None:
         session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
         threads = CausalityIndex(session.history, session.branch)
-        page = as_text(build_page(threads, session.moment, PickedEvent(3)))
+        page = as_text(ask_why(threads, session.moment, PickedEvent(3)))
         assert page is not None
-        assert [link.target for link in page.causes] == [None]
+        assert [sentence.events for sentence in page.sentences] == [(), (3,)]
 
     @pytest.mark.long
     @pytest.mark.parametrize("seed", range(4))
@@ -254,7 +155,7 @@ class TestRecordings:
             )
             pages.append(
                 [
-                    as_text(build_page(threads, moment, PickedEvent(n)))
+                    as_text(ask_why(threads, moment, PickedEvent(n)))
                     for n in range(len(either_history.root))
                 ]
             )
@@ -310,49 +211,10 @@ class TestSubjects:
         assert subject_at(at(answered), PickedLink(1, 2)) == PickedEvent(count - 1)
 
     def test_the_last_change_of_a_selected_server_is_explained(self, answered: World) -> None:
-        for picked in (PickedServer(2), PickedClient(-1)):
-            subject = subject_at(at(answered), picked)
-            assert isinstance(subject, PickedEvent)
-            assert answered.branch[subject.number].part == picked.id
+        assert answered.branch[subject_at(at(answered), PickedServer(2)).number].part == 2
+
+    def test_a_selected_client_is_its_own_subject(self, answered: World) -> None:
+        assert subject_at(at(answered), PickedClient(-1)) == PickedClient(-1)
 
     def test_before_the_first_event_nothing_is_explained(self) -> None:
         assert subject_at(at(a_world(3)), None) is None
-
-
-class TestNavigation:
-    def test_navigation_goes_back_and_forward(self) -> None:
-        walk = NavigationHistory().visit(PickedEvent(1)).visit(PickedEvent(2))
-        assert walk.subject == PickedEvent(2)
-        back = walk.go_to(walk.place - 1)
-        assert back.subject == PickedEvent(1)
-        assert back.go_to(back.place + 1) == walk
-
-    def test_navigation_from_an_earlier_page_drops_the_later_ones(self) -> None:
-        walk = (
-            NavigationHistory()
-            .visit(PickedEvent(1))
-            .visit(PickedEvent(2))
-            .go_to(1)
-            .visit(PickedEvent(3))
-        )
-        assert walk.steps == (PickedEvent(1), PickedEvent(3))
-
-    def test_visiting_the_current_page_changes_nothing(self) -> None:
-        walk = NavigationHistory().visit(PickedEvent(1))
-        assert walk.visit(PickedEvent(1)) is walk
-
-    def test_the_navigation_history_drops_its_oldest_pages(self) -> None:
-        walk = NavigationHistory()
-        for number in range(LONGEST + 50):
-            walk = walk.visit(PickedEvent(number))
-        assert len(walk.steps) == LONGEST
-        assert walk.subject == PickedEvent(LONGEST + 49)
-
-    def test_in_another_branch_missing_pages_are_removed(self) -> None:
-        walk = NavigationHistory().visit(PickedEvent(1)).visit(PickedEvent(9)).visit(PickedEvent(2))
-        kept = walk.without_missing(lambda subject: subject != PickedEvent(9))
-        assert kept.steps == (PickedEvent(1), PickedEvent(2))
-        assert kept.subject == PickedEvent(2)
-        assert (
-            walk.go_to(2).without_missing(lambda subject: subject != PickedEvent(9)).subject is None
-        )

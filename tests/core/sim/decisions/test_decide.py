@@ -8,7 +8,6 @@ from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.decisions import decision_text
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
@@ -27,6 +26,7 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.cluster import Options
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.search.random.random_user import RandomUser
+from tests.core.explain.answer_texts import ask_why
 
 HEAD = "raft 1\ncluster 3 latency=10ms disk=0ms election_timeout=3s..5s heartbeat=400ms no_op=off\n"
 
@@ -73,7 +73,7 @@ def test_why_names_the_decision() -> None:
     session = played(DOUBLE_VOTE)
     causality = causality_indexes(session.history).of(session.branch)
     assert "your decision" in str(
-        build_page(causality, session.moment, PickedEvent(session.count - 1))
+        ask_why(causality, session.moment, PickedEvent(session.count - 1))
     )
 
 

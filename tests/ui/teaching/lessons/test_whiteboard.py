@@ -4,7 +4,6 @@ import pytest
 from PySide6.QtCore import Qt
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -16,6 +15,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
+from tests.core.explain.answer_texts import ask_why
 from tests.core.explain.moments import after
 from tests.teaching.lessons.running.sample_tasks import PATH
 from tests.ui.teaching.lessons.lesson_panel import panel
@@ -184,6 +184,6 @@ def test_the_explanation_of_a_harm_names_a_bug_as_soon_as_it_is_revealed(shared_
         session.history.is_bug_hunt = is_hidden
         session.history.hidden_variants = frozenset(session.moment.variants if is_hidden else ())
         controller.refresh()
-        page = build_page(causality, session.moment, PickedViolation(0), session.violations)
+        page = ask_why(causality, session.moment, PickedViolation(0), session.violations)
         assert (title in repr(page)) is not is_hidden
         assert title not in str(controller.point.phrase)
