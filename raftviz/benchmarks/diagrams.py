@@ -3,7 +3,6 @@
 import time
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from itertools import islice
 from statistics import median
 
 from PySide6.QtWidgets import QApplication
@@ -35,7 +34,7 @@ from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 _STAGE_SIZE, _WINDOW_SIZE = (850, 615), (1366, 768)
 """The room for the diagrams of a story, and the window that has this room."""
 
-_REPETITIONS, _ANSWERS, _SEARCHED_EVENTS = 3, 10, 1_000
+_REPETITIONS, _SEARCHED_EVENTS = 3, 500
 
 _ASKED = ChangeKind.COMMIT, ChangeKind.REFUSAL, ChangeKind.WIN, ChangeKind.ELECTION
 
@@ -102,25 +101,29 @@ def _measure_why(events: int) -> Figures:
             QApplication.processEvents()
         QApplication.processEvents()
 
-    def opening_ms(number: int) -> float:
+    def opening(number: int) -> tuple[int, float]:
+        """Return the number of events since the root of an answer, and the time to show it."""
         context.hide_panel(PanelId.WHY)
         QApplication.processEvents()
-        return _time_ms(partial(ask, number))
+        took_ms = _time_ms(partial(ask, number))
+        root = context.panels[PanelId.WHY].view.answer.sentences[0]
+        return number - min(root.events, default=number), took_ms
 
-    def last(kind: ChangeKind) -> Iterator[int]:
-        numbers = range(session.count)[:-_SEARCHED_EVENTS:-1]
-        changes = (change for at in numbers for change in changes_of(session.branch[at], at))
-        return islice((change.number for change in changes if change.kind is kind), _ANSWERS)
-
-    reading_ms = opening_ms(0)
-    times_ms = {kind: [*map(opening_ms, last(kind))] for kind in _ASKED}
+    _, reading_ms = opening(0)
+    openings = [
+        opening(number)
+        for number in range(session.count)[-_SEARCHED_EVENTS:]
+        if any(change.kind in _ASKED for change in changes_of(session.branch[number]))
+    ]
     window.close()
     window.deleteLater()
+    root_age, old_root_ms = max(openings)
     return {
         "events": events,
-        "answer_ms": median(times_ms[ChangeKind.COMMIT]),
-        "old_root_ms": median(times_ms[ChangeKind.REFUSAL]),
-        "slowest_answer_ms": max(map(max, times_ms.values())),
+        "answer_ms": median(took_ms for _, took_ms in openings),
+        "slowest_answer_ms": max(took_ms for _, took_ms in openings),
+        "old_root_ms": old_root_ms,
+        "root_age_events": root_age,
         "reading_ms": reading_ms,
     }
 
@@ -132,7 +135,7 @@ def lines(figures: Figures) -> Iterator[str]:
     ).format_map(figures)
     for times in figures["why"]:
         yield (
-            "“Why?” after {events:,} events: {answer_ms:.1f} ms for a commit and {old_root_ms:.1f} ms for "
-            "an old root (medians), {slowest_answer_ms:.1f} ms at most; reading the events before the "
+            "“Why?” after {events:,} events: {answer_ms:.1f} ms (median), {old_root_ms:.1f} ms for "
+            "a root {root_age_events:,} events ago, {slowest_answer_ms:.1f} ms at most; reading the events before the "
             "first answer takes {reading_ms:,.0f} ms"
         ).format_map(times)

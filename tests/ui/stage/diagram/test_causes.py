@@ -114,6 +114,12 @@ def test_a_gap_counts_its_terms_and_commits():
     assert words_of(gap_mark(end, range(end.count))).endswith(f", 2 new terms, {committed} commits")
 
 
+def test_a_gap_names_the_win_of_an_election_that_began_before_it():
+    end = refusal().end
+    first, second = events_of(end, Kind.ELECTION)
+    assert "1 win" in words_of(gap_mark(end, range(first + 1, second)))
+
+
 def test_a_gap_counts_nothing_that_is_secret(monkeypatch):
     monkeypatch.setattr(Secrecy, "shows_commits", False)
     end = refusal().end

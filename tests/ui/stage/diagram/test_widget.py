@@ -206,7 +206,7 @@ def test_a_stub_tells_a_crash_only_after_it(view: DiagramView, tmp_path: Path) -
 def test_the_stub_of_a_compared_run_does_not_blame_the_disk() -> None:
     end = election().end
     flight = end.branch[first_event(COUNT_COPY)].event.flight
-    arrow = MessageIndex(election(), 0).stub(flight, NEVER_SENT)
+    arrow = MessageIndex(election(), 0, ()).stub(flight, NEVER_SENT)
     reason = item_reason(
         PlacedArrow(arrow, (), (), is_branch=False, is_pale=False),
         DiagramScope(end, unsent=(flight,)),

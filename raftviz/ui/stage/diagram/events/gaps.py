@@ -57,10 +57,13 @@ def _kinds(marks: Sequence[EventMark], most: int) -> list[tuple[str, int]]:
 
 
 def _changes(end: Moment, events: range) -> list[tuple[str, int]]:
-    """Count the new terms, and the entries that were committed or else stored."""
+    """Count the new terms or else the win, and the entries that were committed or else stored."""
     branch, shown = end.branch, shown_kinds(end)
     old, new = (end.history.hosts_at(branch, count) for count in (events.start, events.stop))
-    terms = max(map(shown_term, new.values())) - max(map(shown_term, old.values()))
+    term = max(map(shown_term, old.values()))
+    terms = (max(map(shown_term, new.values())) - term) * (Kind.TERM in shown)
+    wins = branch.has_had_leader(term, events.stop) - branch.has_had_leader(term, events.start)
+    elections = ("new term", terms) if terms else ("win", wins * (Kind.WIN in shown))
     commits = branch.committed(events.stop).last_index - branch.committed(events.start).last_index
     copies = sum(
         shown_log(new[server]).last_index
@@ -69,4 +72,4 @@ def _changes(end: Moment, events: range) -> list[tuple[str, int]]:
         if shows_log(end, host) and shows_log(end, new[server])
     )
     entries = ("commit", commits) if commits and Kind.COMMIT in shown else ("copy", copies)
-    return [("new term", terms * (Kind.TERM in shown)), entries]
+    return [elections, entries]
