@@ -85,6 +85,8 @@ class Activities(QObject):
         self._context, self._controller, self._filing = context, context.controller, filing
         self._parts: list[Callable[[], Resume | None]] = []
         self.is_at_home = False
+        self.following = Activity.RUN
+        """While the parts are put away, the activity that comes next."""
         self._begun = Occupation(Activity.RUN)
         self.suspended: list[Suspension] = []
         """What the user can return to, the latest first."""
@@ -133,7 +135,7 @@ class Activities(QObject):
         """Let a block open sessions for an occupation, by default the current one. Suspend any other."""
         if occupation is not None:
             if occupation != self._begun:
-                self._suspend()
+                self._suspend(occupation.activity)
             self.adopt(occupation)
         before, self._is_continuing = self._is_continuing, True
         try:
@@ -144,7 +146,7 @@ class Activities(QObject):
     def begin(self, occupation: Occupation) -> None:
         """Begin an occupation on a new cluster. A run that cannot be kept, such as a real cluster, stays open."""
         can_leave, is_modified = self._filing.keep_silently(), self._filing.is_modified
-        self._suspend()
+        self._suspend(occupation.activity)
         self.adopt(occupation)
         if can_leave:
             with self.within():
@@ -168,11 +170,12 @@ class Activities(QObject):
 
     def _begin_run(self) -> None:
         if not self._is_continuing:
-            self._suspend()
+            self._suspend(Activity.RUN)
 
     # Suspend and resume
 
-    def _suspend(self) -> None:
+    def _suspend(self, following: Activity) -> None:
+        self.following = following
         occupation, run = self.occupation, self._filing.own_run
         parts = *self._parts, self._context.arrangement.suspend, self._controller.suspend
         resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
@@ -202,7 +205,7 @@ class Activities(QObject):
 
         def go_back() -> None:
             self.suspended.remove(suspension)
-            self._suspend()
+            self._suspend(suspension.occupation.activity)
             self._begun = suspension.occupation
             with self.within():
                 if suspension.run is not None:

@@ -100,3 +100,10 @@ def test_esc_returns_from_a_scenario_to_the_talk(use, person):
     assert window.class_plans.show is None
     window.context.modes.leave()
     assert (window.presenter.showing, window.class_plans.show.number) == (True, 1)
+
+
+def test_a_lesson_from_the_search_ends_the_talk(use, person):
+    window = use("class")
+    window.presenter.toggle()
+    USES["lesson"].directly(person)
+    assert not window.presenter.showing

@@ -194,11 +194,11 @@ class PresenterMode(QObject):
         window.context.modes.enter(mode, has_hint=True)
 
     def _suspend_talk(self) -> Resume | None:
-        """End a talk that was left for the home page. Otherwise, the class sees what opens, until Esc."""
+        """End the talk, unless the teacher shows a run or other slides to the same class. Esc leaves such a run."""
         activities = self._activities
         if not self.showing or self._plans.show is None:
             return None
-        if activities.is_at_home:
+        if activities.is_at_home or activities.following not in (Activity.RUN, Activity.CLASS):
             self._end()
         else:
             mode = Mode(
