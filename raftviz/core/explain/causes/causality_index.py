@@ -17,6 +17,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import NETWORK, Branch, History, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.extensions.leader_tasks import NO_TASKS
+from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate, Server
 
@@ -167,13 +168,7 @@ def _note_record(facts: FactIndex, number: int, record: Record) -> None:
     after, before = record.after, record.before
     if isinstance(after, Host):
         assert isinstance(before, Host)
-        if after.server is not before.server:
-            _note_server(facts, number, before.server, after.server)
-        if after.status is not before.status:
-            facts.note(("status", record.part), number, STATUSES.index(after.status))
-        if after.disk.durable.log is not before.disk.durable.log:
-            old, new = before.disk.durable.log, after.disk.durable.log
-            _note_log(facts, number, record.part, old, new, "durable")
+        _note_host(facts, number, record, before, after)
     elif isinstance(after, Client):
         _note_client(facts, number, record, after)
     elif after is not before:
@@ -184,6 +179,19 @@ def _note_record(facts: FactIndex, number: int, record: Record) -> None:
     for flight in record.flights:
         if flight.cause != number:  # this event changed a message that was sent earlier
             facts.note(("changed in flight", flight.id), number, flight.id)
+
+
+def _note_host(facts: FactIndex, number: int, record: Record, before: Host, after: Host) -> None:
+    if after.server is not before.server:
+        _note_server(facts, number, before.server, after.server)
+    if after.server.role is before.server.role and record.has(ASK_PRE_VOTES):
+        # In a recording, a server that asks again can keep its equal role.
+        facts.note(("pre_asked", after.id), number, after.server.current_term + 1)
+    if after.status is not before.status:
+        facts.note(("status", record.part), number, STATUSES.index(after.status))
+    if after.disk.durable.log is not before.disk.durable.log:
+        old, new = before.disk.durable.log, after.disk.durable.log
+        _note_log(facts, number, record.part, old, new, "durable")
 
 
 def _note_server(facts: FactIndex, number: int, old: Server, new: Server) -> None:

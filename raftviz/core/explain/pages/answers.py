@@ -79,7 +79,8 @@ def _event_of(
 def _answer(lookup: RootLookup, subject: selection.Subject, checker: Checker) -> WhyAnswer:
     moment, record = lookup.moment, lookup.record
     after = moment_after(moment, lookup.position_after)
-    client = record.after if record.has(DONE) else None
+    is_answered = record.has(DONE) and lookup.change(lookup.number, Kind.RESPONSE)
+    client = record.after if is_answered else None
     match subject:
         case selection.PickedViolation(place=place) if not moment.secrecy.hides_harm:
             return _violation_answer(lookup, checker.violations[place])

@@ -5,6 +5,7 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.causes.request_attempts import attempts_before
 from raftviz.core.explain.causes.selected_event import event_of
+from raftviz.core.explain.causes.setting_causes import setting_causes
 from raftviz.core.explain.events.outcomes import single_event_headline
 from raftviz.core.explain.findings.copies import holders
 from raftviz.core.explain.findings.receipts import last_response, ticket_holder
@@ -37,6 +38,7 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
         way = lookup.result(arrival)
         rule = next((because.reason.rule for because in after.branch[arrival].because), "")
     if client.operation is None:
+        start = together(of_causes(setting_causes(lookup.past, lookup.number)), start)
         response = last_response(after, client.id)
         got = "a ticket" if response and ticket_holder(*response) else "this response"
         question = lookup.say("Why did {client} get {got}?", client=client.id, got=got)

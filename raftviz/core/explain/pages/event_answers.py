@@ -184,7 +184,7 @@ def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation)
         return paragraph(
             reason if new and change.source else because.title, loss_words(lookup, change)
         )
-    if isinstance(record.before, Host) and not lookup.past.history.is_recording:
+    if isinstance(record.before, Host) and record.before.unknown.isdisjoint(("timer", "log")):
         if because.reason is why.START_ELECTION and isinstance(record.event, TimedOut):
             waited = duration_words(record.before.timer_us - record.before.timer_from_us)
             return paragraph(
@@ -193,6 +193,7 @@ def _usual_check(lookup: RootLookup, text: ChangeText, because: why.Explanation)
         if (
             because.reason is why.GRANT_VOTE
             and lookup.flight
+            and not lookup.flight.unknown
             and isinstance(request := lookup.flight.message, RequestVoteRequest)
         ):
             log = record.before.server.log

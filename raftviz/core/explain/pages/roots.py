@@ -22,9 +22,10 @@ from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.waves import only_saves
 from raftviz.core.sim.events import Acted, Lost, TimedOut
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
 from raftviz.raft.extensions.reasons import START_AFTER_PRE_VOTES
 from raftviz.raft.log import Entry
-from raftviz.raft.sentences import as_phrase, enumerated, joined, needing, say
+from raftviz.raft.sentences import Phrase, as_phrase, joined, needing, say
 from raftviz.raft.server import Candidate, Follower, Leader, Server
 
 UNKNOWN = WhySentence()
@@ -162,8 +163,9 @@ class RootLookup(CauseLookup):
                     faults.setdefault(str(fault.words), fault)
                     losses[other] = number
         ordered = sorted(faults.values(), key=lambda fault: fault.event)
+        words = Phrase((joined(", and ", (fault.words for fault in ordered)),))
         events = tuple(fault.event for fault in ordered if fault.event >= 0)
-        return WhySentence(enumerated(fault.words for fault in ordered), events), losses
+        return WhySentence(words, events), losses
 
     def losses(self, server: int, others: Iterable[int], since: int) -> WhySentence:
         """Tell which of these others a server has not reached after the event ``since``, and why."""
@@ -202,7 +204,8 @@ class RootLookup(CauseLookup):
         if isinstance(record.event, Acted):
             return WhySentence(self.say("{me} was made to time out", me=me), (self.number,))
         server = self.server(me)
-        if record.cause < 0 and not (server.current_term or self.past.history.is_recording):
+        is_known = isinstance(record.before, Host) and "timer" not in record.before.unknown
+        if record.cause < 0 and is_known and not server.current_term:
             return WhySentence(say("the cluster started without a <leader>"))
         if not isinstance(record.event, TimedOut) or record.cause < 0:
             return of_causes(causes_of(self.past, self.number, record)[:1])

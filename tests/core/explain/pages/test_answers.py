@@ -2,13 +2,13 @@
 
 import attrs
 import pytest
-from tests.core.explain.answer_texts import answer_lines, cited_events
 
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.session.selection import PickedClient, PickedEvent, PickedValue
-from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
+from tests.core.explain.answer_texts import answer_lines, cited_events
 from tests.core.explain.event_ids import event_id
 from tests.core.explain.pages.faulty_runs import AskedRun
 from tests.work_counter import work_of
@@ -87,7 +87,7 @@ def test_a_value_that_a_snapshot_has_brought_leads_to_the_snapshot():
 
 def test_an_open_question_has_no_answer():
     asked = lost_booking()
-    secret = attrs.evolve(asked.at(), secrecy=Secrecy(hides_explanations=True))
+    secret = attrs.evolve(asked.at(), secrecy=Secrecy(phase=Phase.ASKED))
     assert answer_for(asked.causality, secret, PickedEvent(0), asked.checker) is None
 
 
@@ -95,7 +95,7 @@ def test_an_open_question_has_no_answer():
 def test_the_work_does_not_grow_with_the_age_of_the_root():
     def work(milliseconds):
         asked = AskedRun(3).play("timeout S1", 100, "crash S3", 'request "book Lea" to S1')
-        asked.play(milliseconds, "cut S1 -> S3", "restart S3", "timeout S3", 30)
+        asked.play(milliseconds, "cut S1 <-> S3", "restart S3", "timeout S3", 30)
         subject = PickedEvent(last_with(asked, why.REFUSE_VOTE_LOG_BEHIND))
         assert root_of(asked, asked.ask(subject)) == "crash S3"
         return work_of(lambda: asked.ask(subject))

@@ -159,7 +159,11 @@ class TestRecordings:
                     for n in range(len(either_history.root))
                 ]
             )
-        assert pages[0] == pages[1]
+        # A recording does not prove that a commit is safe, so its check can say less.
+        for simulated, recorded in zip(*pages, strict=True):
+            assert (simulated.question, simulated.rule) == (recorded.question, recorded.rule)
+            assert simulated.sentences[:-1] == recorded.sentences[:-1]
+            assert cited_events(simulated) == cited_events(recorded)
 
 
 class TestFields:

@@ -4,7 +4,6 @@ import re
 
 import attrs
 import pytest
-from tests.core.explain.answer_texts import cited_events
 
 from raftviz.core.explain.events.wave_text import headline_events, wave_headline
 from raftviz.core.explain.pages.answer import WhySentence
@@ -14,6 +13,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.sentences import as_phrase
 from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.stage.diagram.events.causes import why_scope
+from tests.core.explain.answer_texts import cited_events
 from tests.core.explain.pages.faulty_runs import AskedRun, faulty_run
 from tests.ui.stage.diagram.sheets import sheet_of
 
@@ -36,7 +36,9 @@ def of_server(is_true):
 def became(role):
     return of_server(
         lambda old, new, term: (
-            isinstance(new.role, role) and new.current_term == term and new.role != old.role
+            isinstance(new.role, role)
+            and new.current_term == term
+            and (type(old.role), old.current_term) != (role, term)
         )
     )
 
