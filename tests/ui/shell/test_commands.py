@@ -235,6 +235,7 @@ def layouts(person: Person) -> Iterator[None]:
 def panels(person: Person) -> Iterator[None]:
     trigger(person, "next")
     yield
+    person.elect()
     trigger(person, "why", "why-up")
     yield
     trigger(person, "why-back")

@@ -106,7 +106,7 @@ def test_a_presentation_does_not_change_the_saved_layout(start, tmp_path, ending
     default = person.open_panels()
     open_plan(person, tmp_path)
     run(person, "present")
-    assert "story" in person.open_panels()
+    assert "deciding-rule" in person.open_panels()
     ENDINGS[ending](person)
     assert start().open_panels() == default
 

@@ -41,7 +41,7 @@ class IndexedView(View, Generic[Index]):
         self._session = session
         if self._is_hidden:
             self._current_moment(session)
-        elif not self._next_slice.isActive():  # otherwise, the panel reads the next events soon
+        else:
             self._renew()
 
     def show_seen(self, *, seen: bool) -> None:
@@ -53,8 +53,8 @@ class IndexedView(View, Generic[Index]):
             self._renew()
 
     def _renew(self) -> None:
-        """Read more events of the session, and update the panel."""
-        if self._session is not None and not self._is_hidden:
+        """Read more events of the session, and update the panel, unless this will happen soon anyway."""
+        if self._session is not None and not (self._is_hidden or self._next_slice.isActive()):
             self._read(self._current_moment(self._session))
 
     def _current_moment(self, session: Session) -> Moment:

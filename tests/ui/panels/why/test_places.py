@@ -19,7 +19,7 @@ WAITING = ELECTED + "crash S5\nrequest x=1 to S5 wait\nrun 900ms"
 
 @pytest.fixture
 def person(shared_window):
-    return shared_window.open(shipped("lost-entry"))
+    return shared_window.open(shipped("split-vote"))
 
 
 def test_the_page_replaces_the_stage_and_the_column_but_not_the_play_bar(person):
@@ -35,8 +35,8 @@ def test_a_panel_of_the_column_replaces_the_page(person):
     assert person.open_panels() == {PanelId.SELECTION, PanelId.HISTORY}
 
 
-def test_esc_returns_to_a_comparison(person):
-    person.window.context.actions["compare"].trigger()
+def test_esc_returns_to_a_comparison(shared_window):
+    person = shared_window.open(shipped("lost-entry"))
     person.window.context.show_in_panel(PanelId.WHY, PickedEvent(0))
     assert why_page(person).isVisible()
     assert why_page(person).answer.event == 0

@@ -173,7 +173,7 @@ def test_why_gives_its_reason_only_after_the_answer(person: Person) -> None:
     view.look_at(PickedEvent(0))
     assert (view.answer, view.spoken_text) == (None, ANSWER_FIRST)
     reveal(person)
-    view.look_at(PickedEvent(0))
+    person.window.context.show_in_panel("why", PickedEvent(0))
     assert view.answer is not None
 
 
