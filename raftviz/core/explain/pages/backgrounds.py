@@ -10,15 +10,13 @@ from raftviz.core.explain.causes.cause_lookup import ExplanationValues
 from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.request_attempts import attempts_before
 from raftviz.core.explain.pages.answer import WhySentence
-from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, of_causes, together
+from raftviz.core.explain.pages.roots import UNKNOWN, Background, RootLookup, of_causes, together
 from raftviz.core.sim.events import Acted
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
+from raftviz.raft.messages import carries_data
 from raftviz.raft.server import Candidate, Leader
-
-Background = tuple[WhySentence, WhySentence]
-"""The root of an event, and what happened between them. Either can be ``UNKNOWN``."""
 
 _NONE = UNKNOWN, UNKNOWN
 
@@ -28,7 +26,9 @@ _BY_LAST_ENTRIES = why.GRANT_VOTE, why.REFUSE_VOTE_LOG_BEHIND, extensions.REFUSE
 def main_change(lookup: RootLookup) -> Change:
     """Return the most important change of an event."""
     record = lookup.record
-    nothing = Change(Kind.DETAIL, lookup.number, record, (record.part,), *record.because[:1])
+    nothing = Change(
+        Kind.DETAIL, lookup.number, record, (record.part,), next(iter(record.because), None)
+    )
     return min(changes_of(record, lookup.number), key=rank, default=nothing)
 
 
@@ -38,6 +38,8 @@ def background_of(lookup: RootLookup, change: Change) -> Background:
         found = find(lookup, change, ExplanationValues(change.because))
         if any(found):
             return found
+    if lookup.record.part < 0 and any(found := _of_client(lookup)):
+        return found
     causes = causes_of(lookup.past, lookup.number, lookup.record)[:2]
     causes.sort(key=lambda cause: cause.event)
     return of_causes(causes[:1]), of_causes(causes[1:])
@@ -85,6 +87,8 @@ def _timeout(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Backg
 
 def _count(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     root, start = lookup.election(values.term, values.me)
+    if start and (failed := lookup.at(start.events[0]).failed_election()):
+        root = together(root, failed)
     return root, together(start, lookup.votes(values.term, values.me, change.counted or ()))
 
 
@@ -114,16 +118,21 @@ def _used_vote(lookup: RootLookup, change: Change, _: ExplanationValues) -> Back
 def _newer_term(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     wins = lookup.became(Leader, change.term)
     root, start = lookup.election(change.term, next(iter(wins), change.source))
-    return root, together(start, lookup.clause(wins.values(), Kind.WIN))
+    way = lookup.clause(wins.values(), Kind.WIN) or start
+    if start and not any(lookup.change(event, Kind.LOST_MESSAGE) for event in root.events):
+        # Also tell why one of the two servers has missed the term.
+        is_behind = lookup.server(lookup.record.part).current_term < change.term
+        behind = lookup.record.part if is_behind else change.source
+        missed = lookup.losses(lookup.past.branch[start.events[0]].part, [behind], start.events[0])
+        root = root if {*missed.events} & {*root.events} else together(root, missed)
+    return root, way
 
 
-def _shorter_log(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
+def _shorter_log(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     log = lookup.server(lookup.record.part).log
-    for entry in log.slice_with_compacted(values.last_index, values.last_index):
-        copies = lookup.copies(entry, change.servers)
-        return _in_order(
-            lookup.absence(entry, [change.source]), together(lookup.creation(entry), copies)
-        )
+    for entry in log.slice_with_compacted(log.last_index, log.last_index):
+        fault, created = lookup.absence(entry, [change.source])
+        return _in_order(fault, created, lookup.copies(entry, change.servers))
     return _NONE
 
 
@@ -144,12 +153,15 @@ def _lost_quorum(lookup: RootLookup, _change: Change, values: ExplanationValues)
 def _request(lookup: RootLookup, change: Change, _: ExplanationValues) -> Background:
     attempts = attempts_before(lookup.past, change.source, lookup.position_after_cause)
     wins = lookup.clause(lookup.became(Leader, change.term).values(), Kind.WIN)
-    return _in_order(wins, of_causes(attempts))
+    left = lookup.clause(
+        [lookup.last_change("role", lookup.record.part, lookup.number)], Kind.STEP_DOWN, Kind.CRASH
+    )
+    return _in_order(left or wins, *(of_causes([attempt]) for attempt in attempts))
 
 
 def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     for entry in change.entries[:1] or _entries_of_sender(lookup, values.index):
-        created = lookup.creation(entry)
+        fault, created = lookup.absence(entry, [*change.servers])
         if entry.command:
             origin = of_causes(
                 attempts_before(lookup.past, entry.command.client, min(created.events, default=0))[
@@ -158,7 +170,7 @@ def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> B
             )
         else:
             origin = lookup.clause(created.events, Kind.WIN)
-        return _in_order(lookup.absence(entry, [*change.servers]) or origin, created)
+        return _in_order(fault or origin, created)
     return _NONE
 
 
@@ -169,7 +181,7 @@ def _conflict(lookup: RootLookup, change: Change, values: ExplanationValues) -> 
         old, new = sorted(pair, key=lambda entry: entry.term)
         wins = lookup.became(Leader, new.term)
         return (
-            together(lookup.creation(old), lookup.absence(old, [*wins] or [change.source])),
+            together(*lookup.absence(old, [*wins] or [change.source])),
             together(lookup.clause(wins.values(), Kind.WIN), lookup.creation(new)),
         )
     return _NONE
@@ -194,12 +206,37 @@ def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Ba
     return _NONE
 
 
+def _heartbeat(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
+    """Tell why a leader sends entries again, or else what its heartbeats announce."""
+    flights = [flight for flight in lookup.record.flights if carries_data(flight.message)]
+    for flight in flights if change.kind is Kind.RESEND else ():
+        for entry in getattr(flight.message, "entries", ())[:1]:
+            fault, created = lookup.absence(entry, [sent.target for sent in flights])
+            since = max(created.events, default=lookup.number)
+            return _in_order(fault or lookup.losses(flight.target, [values.me], since), created)
+    won = lookup.leader_since(values.me, lookup.number)
+    committed = lookup.last_change("commit", values.me, lookup.number)
+    return lookup.clause([won], Kind.WIN), lookup.result(committed) if committed > won else UNKNOWN
+
+
+def _of_client(lookup: RootLookup) -> Background:
+    """Tell a client's previous attempt, and what became of it."""
+    attempts = attempts_before(lookup.past, lookup.record.part, lookup.number)[-1:]
+    if not attempts or lookup.change(lookup.number, Kind.REQUEST):
+        return _NONE
+    ending = lookup.record.cause if lookup.flight else lookup.arrival(attempts[0].event)
+    if (append := lookup.change(ending, Kind.APPEND)) is not None:
+        fault, created = lookup.absence(append.entries[0], [*lookup.moment.servers])
+        return _in_order(fault or of_causes(attempts), created)
+    return of_causes(attempts), lookup.result(lookup.deciding(ending))
+
+
 def _response(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Background:
     decided = lookup.deciding(lookup.record.cause)
     if decided < 0 or not lookup.change(decided, Kind.REJECTION, Kind.REFUSAL, Kind.COPY):
         return _NONE
     sender = lookup.at(decided)
-    return together(*background_of(sender, main_change(sender))), lookup.result(decided)
+    return _in_order(*background_of(sender, main_change(sender)), lookup.result(decided))
 
 
 _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Background]] = {
@@ -207,6 +244,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     extensions.ASK_PRE_VOTES: _timeout,
     extensions.START_AFTER_PRE_VOTES: _timeout,
     extensions.GRANT_PRE_VOTE: _pre_vote,
+    extensions.REFUSE_PRE_VOTE_TERM: _pre_vote,
     why.WIN_ELECTION: _count,
     why.COUNT_VOTE: _count,
     why.GRANT_VOTE: _vote,
@@ -229,6 +267,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     why.HOLD_COMMIT: _commit,
     why.FOLLOWER_COMMITS: _commit,
     why.COUNT_COPY: _commit,
+    why.SEND_HEARTBEAT: _heartbeat,
     why.BACK_OFF: _response,
     why.NOTE_REFUSAL: _response,
 }
