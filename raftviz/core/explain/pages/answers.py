@@ -123,7 +123,8 @@ def _violation_answer(lookup: RootLookup, violation: Violation) -> WhyAnswer:
     moment, guarantee = lookup.moment, violation.property
     events = sorted({violation.earlier, violation.event} - {-1})
     answers = [event_answer(lookup.at(event)) for event in events]
-    root = _mistake(lookup, answers) or answers[-1].sentences[0]
+    wins = (event for event in _cited(answers) if lookup.change(event, Kind.WIN))
+    root = _mistake(lookup, _cited([*answers, *(event_answer(lookup.at(win)) for win in wins)]))
     root = UNKNOWN if {*root.events} <= {*events} else root
     bugs = bug_sentence(moment_after(moment, violation.event))
     question = say("Why is this guarantee violated?")
@@ -143,13 +144,15 @@ def _violation_answer(lookup: RootLookup, violation: Violation) -> WhyAnswer:
     return WhyAnswer(question, sentences, violation.event, answers[-1].rule, compared, (violation,))
 
 
-def _mistake(lookup: RootLookup, answers: list[WhyAnswer]) -> WhySentence:
-    """Tell the first decision in these answers that a bug has changed, or what one of their servers has forgotten."""
+def _cited(answers: list[WhyAnswer]) -> list[int]:
+    sentences = (sentence for answer in answers for sentence in answer.sentences)
+    return sorted({event for sentence in sentences for event in sentence.events})
+
+
+def _mistake(lookup: RootLookup, events: list[int]) -> WhySentence:
+    """Tell the first of these events that a bug has changed, or what its server had forgotten."""
     if hides_rules(lookup.moment):
         return UNKNOWN
-    events = sorted(
-        {event for answer in answers for part in answer.sentences for event in part.events}
-    )
     for event in events:
         restart = lookup.last_change("status", lookup.past.branch[event].part, event)
         if restart > events[0]:

@@ -30,9 +30,8 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
     after, sent = moment_after(lookup.moment, lookup.position_after), attempts[-1].event
     start, way, rule = of_causes(attempts), UNKNOWN, ""
     arrival = lookup.arrival(sent) if client.operation else lookup.deciding(lookup.record.cause)
-    appended = lookup.past.facts.last(("appended for", client.id), lookup.position_after)
-    if appended and appended[0] > attempts[0].event and (entry := lookup.past.entry_at(*appended)):
-        origin, way, rule = _fate(lookup, entry, after.branch[appended[0]].part)
+    if appended := _entry_of(lookup, client, attempts[0].event):
+        origin, way, rule = _fate(lookup, *appended)
         start = together(*(of_causes([attempt]) for attempt in attempts), *origin)
     elif arrival >= 0:
         way = lookup.result(arrival)
@@ -51,6 +50,22 @@ def client_answer(lookup: RootLookup, client: Client) -> WhyAnswer | None:
         end = WhySentence(as_phrase(reasons_of_clients(now, [client]) or waits))
     last = max(start.events + way.events + end.events)
     return WhyAnswer(question, (start, way, end), last, rule)
+
+
+def _entry_of(lookup: RootLookup, client: Client, since: int) -> tuple[Entry, int] | None:
+    """Return the entry of a client's command, and its leader: the first committed one, or else the latest."""
+    past, found = lookup.past, None
+    committed = past.branch.committed(lookup.position_after)
+    asked = past.facts.last(("asked", client.id), lookup.position_after)
+    for event, index in past.facts.backwards(("appended for", client.id), lookup.position_after):
+        if event < since:
+            break
+        entry = past.entry_at(event, index)
+        if not (asked and entry and entry.command and entry.command.serial == asked[1]):
+            continue
+        if found is None or committed.event_of(index, entry.term) is not None:
+            found = entry, past.branch[event].part
+    return found
 
 
 def _fate(lookup: RootLookup, entry: Entry, leader: int) -> tuple[Background, WhySentence, str]:

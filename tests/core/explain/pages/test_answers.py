@@ -4,7 +4,7 @@ import attrs
 import pytest
 
 from raftviz.core.explain.pages.answers import answer_for
-from raftviz.core.session.selection import PickedClient, PickedEvent, PickedValue
+from raftviz.core.session.selection import PickedClient, PickedEvent, PickedValue, PickedViolation
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
@@ -64,6 +64,20 @@ def test_a_waiting_passenger_learns_of_the_fault_and_of_the_deletion():
 def test_a_ticket_leads_to_its_commit():
     asked = AskedRun().play("timeout S1", 100, 'request "book Lea" to S1', 100)
     assert last_with(asked, why.LEADER_COMMITS) in cited_events(asked.ask(PickedClient(-1)))
+
+
+def test_a_ticket_leads_to_the_committed_entry_and_not_to_its_repeat():
+    asked = AskedRun(3).play("timeout S1", 100, 'request "book Lea" to S1')
+    asked.play("duplicate ClientRequest * -> S1", 200)
+    assert asked.world.hosts[1].server.log.last_index == 3
+    assert asked.ask(PickedClient(-1)).sentences[0].text.entries == {2}
+
+
+def test_a_violation_begins_with_the_decision_that_the_bug_has_changed():
+    asked = AskedRun(3).play("variant-on no_log_check", "timeout S1", 100, "crash S3")
+    asked.play('request "book Lea" to S1', 60, "crash S1", 20, "restart S3", "timeout S3", 60)
+    answer = asked.ask(PickedViolation(0))
+    assert answer.sentences[0].events == (last_with(asked, why.GRANT_VOTE),)
 
 
 def test_a_split_vote_names_the_rival():

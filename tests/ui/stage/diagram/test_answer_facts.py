@@ -9,6 +9,7 @@ from raftviz.core.explain.events.wave_text import headline_events, wave_headline
 from raftviz.core.explain.pages.answer import WhySentence
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.events import Lost
+from raftviz.core.sim.host import CRASHED
 from raftviz.raft import reasons as why
 from raftviz.raft.sentences import as_phrase
 from raftviz.raft.server import Candidate, Leader
@@ -54,7 +55,7 @@ def is_lost(record, target, *source):
 
 FACTS = {
     rf"{NAMES} crashed": lambda record, me: (
-        record.part == me and record.before.is_up and not record.after.is_up
+        record.part == me and record.before.status is not record.after.status is CRASHED
     ),
     rf"separated {NAMES} from {NAMES}": lambda record, me, *others: (
         record.part == 0 and all(record.after.is_cut(me, other) for other in others)
