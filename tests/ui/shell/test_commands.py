@@ -235,7 +235,8 @@ def layouts(person: Person) -> Iterator[None]:
 def panels(person: Person) -> Iterator[None]:
     trigger(person, "next")
     yield
-    person.elect()
+    person.window.controller.select(None)
+    person.window.controller.go_on_until(is_win)
     trigger(person, "why", "why-up")
     yield
     trigger(person, "why-back")

@@ -1,6 +1,6 @@
 """The steps of a server's decision, with their values.
 
-*History* lists all steps. The caption shows only the one that decided, such as “✗ has voted for S1 → refuses”.
+*Deciding rule* lists all steps. The caption shows only the one that decided, such as “✗ has voted for S1 → refuses”.
 """
 
 from collections import Counter

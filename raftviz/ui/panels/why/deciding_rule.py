@@ -96,20 +96,24 @@ class DecidingRuleView(View):
         self.label.show_html(html or NO_DECISION)
 
 
-def rule_html(moment: Moment, theme: Theme) -> str:
+def rule_html(moment: Moment, theme: Theme, rule: str = "") -> str:
     """Return the rule and the steps of the last event, or "" if none can be shown.
 
-    The rule and each step are links to their clause and their code.
+    The rule and each step are links to their clause and their code. ``rule`` chooses among the event's rules.
     """
     decision = decision_at(moment)
-    if decision is None or moment.last is None or not (deciding := deciding_rule(moment.last)):
+    if (
+        decision is None
+        or moment.last is None
+        or not (deciding := rule or deciding_rule(moment.last))
+    ):
         return ""
     used = (deciding, *fired(moment.last))
     lines = [_step_html(step, used, theme, is_safe=decision.is_safe) for step in decision.steps]
     if decision.result:
         lines.append(f"<b>{ARROW}{escape(decision.result)}</b>")
-    rule = f"{with_words(RULES[deciding].text)} {rule_link(deciding)}"
-    return f'{"<br>".join(lines)}<p style="margin: 3px 0">{rule}</p>'
+    text = f"{with_words(RULES[deciding].text)} {rule_link(deciding)}"
+    return f'{"<br>".join(lines)}<p style="margin: 3px 0">{text}</p>'
 
 
 def rule_link(rule: str) -> str:

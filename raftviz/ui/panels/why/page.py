@@ -3,20 +3,19 @@
 from html import escape
 from itertools import zip_longest
 
-from PySide6.QtCore import QEvent, Qt, QTimer, Signal
+from PySide6.QtCore import Qt, QTimer, Signal
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.findings.election_start import is_win
 from raftviz.core.explain.pages.answer import WhyAnswer
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.reference.rulebook import RULES
+from raftviz.core.reference.rulebook import RULES, fired
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent, Subject
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.qt.announcements import announce
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -110,13 +109,6 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.diagram.set_theme(theme)
         for row in self.sentences:
             row.set_theme(theme)
-
-    @guarded
-    def changeEvent(self, event: QEvent) -> None:
-        """Adapt the numbers to another text size, once the window has also changed the sentences."""
-        super().changeEvent(event)
-        if event.type() == QEvent.Type.FontChange:
-            QTimer.singleShot(0, self, lambda: self.set_theme(self._theme))
 
     # Ask
 
@@ -260,7 +252,8 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.likely.setVisible(is_simulated and is_win(moment.branch[answer.event]))
 
     def _show_rule(self, rule: str, decided: Moment) -> None:
-        steps = rule_html(decided, self._theme)
+        is_used = decided.last is not None and rule in fired(decided.last)
+        steps = rule_html(decided, self._theme, rule) if is_used else ""
         html = f"Rule: {escape(RULES[rule].text)} {rule_link(rule)}" if rule else ""
         if steps and self._shows_steps:
             html = steps

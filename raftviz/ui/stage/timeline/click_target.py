@@ -24,7 +24,7 @@ class ClickTarget:
 
     @property
     def subject(self) -> Subject | None:
-        """The message or event at this position, which *History* can explain, or None."""
+        """The message or event at this position, which *Why?* can explain, or None."""
         if self.flight is not None:
             return PickedMessage(self.flight)
         return None if self.event is None else PickedEvent(self.event)

@@ -100,3 +100,10 @@ def test_a_value_leads_to_the_entry_that_has_set_it(shared_window):
     QTest.mouseClick(person.value_of("b"), Qt.MouseButton.LeftButton)
     assert why_page(person).subject == PickedValue(1, "b")
     assert why_page(person).answer.compared == {(1, 3)}
+
+
+def test_a_waiting_passenger_has_no_steps_of_an_unrelated_event(shared_window):
+    person = shared_window.open(played(WAITING))
+    person.window.controller.go_on_until(lambda record: record.part == 2)
+    person.window.context.show_in_panel(PanelId.WHY, PickedClient(-1))
+    assert not why_page(person).steps.isVisible()

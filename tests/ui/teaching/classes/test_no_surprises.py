@@ -135,7 +135,7 @@ class TestPanels:
         assert actions(person)
         assert not person.open_panels()
 
-    @pytest.mark.parametrize(("key", "panel"), [("Ctrl+6", "timeline"), ("Q", "story")])
+    @pytest.mark.parametrize(("key", "panel"), [("Ctrl+6", "timeline"), ("Q", "why")])
     def test_the_key_of_a_panel_keeps_its_meaning(self, person: Person, key, panel) -> None:
         present(person, CLASS, 1)
         person.press(key)
