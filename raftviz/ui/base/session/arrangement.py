@@ -205,9 +205,10 @@ class Arrangement(QObject):
         self.changed.emit()
 
     def _is_invited(self, panel: str) -> bool:
-        """Return whether the slide names a panel. One that shows the history or the rule also invites *Why?*."""
-        named = self.situation.named
-        return panel in named or (panel == PanelId.WHY and bool(self._at(_BELOW_SELECTION, named)))
+        """Return whether the slide names a panel. Enter on a line of *History* can also ask *Why?*."""
+        return panel in self.situation.named or (
+            panel == PanelId.WHY and PanelId.HISTORY in self.shown
+        )
 
     def close(self, panel: str) -> None:
         """Close a panel, if the user can close it."""

@@ -1,12 +1,12 @@
 """A numbered sentence of *Why?*, on which the user can click to ask further."""
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
-from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.layouts import row_layout
@@ -17,6 +17,13 @@ _SCALE = 1.33
 class _SentenceLabel(GlossaryLabel):
     clicked = Signal()
     """Emitted after a click beside the words of the glossary."""
+    font_changed = Signal()
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.FontChange:
+            self.font_changed.emit()
 
     @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
@@ -33,6 +40,7 @@ class SentenceRow(QWidget):
 
     def __init__(self, number: int) -> None:
         super().__init__()
+        self._theme = LIGHT
         self.cause: int | None = None
         """The event about which a click asks."""
         self.number = push_button(
@@ -43,6 +51,7 @@ class SentenceRow(QWidget):
         self.label.setMinimumWidth(1)
         self.label.setFont(changed_font(self.label.font(), _SCALE))
         self.label.clicked.connect(self.number.click)
+        self.label.font_changed.connect(lambda: self.set_theme(self._theme))
         top = Qt.AlignmentFlag.AlignTop
         row_layout(self, (self.number, 0, top), (self.label, 1), margins=0, spacing=10)
 
@@ -58,6 +67,7 @@ class SentenceRow(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         """Draw the number as a disc, like that in the diagram."""
+        self._theme = theme
         radius = self.label.fontMetrics().height() // 2 + 2
         self.number.setStyleSheet(
             f"QPushButton {{ background: {theme.accent}; color: {theme.surface}; font-weight: bold;"
