@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
 from raftviz.core.sim import fault_reasons
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
@@ -20,8 +21,6 @@ if TYPE_CHECKING:
 
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
-
-LATER_LESSON = "A later lesson explains this event"
 
 _UNTOLD_HARM = "A guarantee is violated."
 
@@ -91,14 +90,6 @@ def _bare_event(record: Record, moment: Moment) -> Phrase:
         if because.reason in _PLAIN:
             return because.say(_PLAIN[because.reason])
     return event_sentence(record, moment.naming).without("terms")
-
-
-def shown_phrase(text: Text, moment: Moment) -> Phrase:
-    """If a lesson hides terms or servers, omit the parts of a text that need them."""
-    phrase = moment.naming.renamed(text)
-    if not moment.secrecy.shows("other_servers"):
-        phrase = phrase.without("other_servers")
-    return phrase.without("terms") if moment.secrecy.precedes_terms else phrase
 
 
 def shown_text(text: Text, moment: Moment) -> str:

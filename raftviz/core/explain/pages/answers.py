@@ -5,7 +5,6 @@ from itertools import takewhile
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.captions.hidden_ideas import LATER_LESSON, shown_phrase
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.causes.setting_causes import effective_bugs
@@ -16,6 +15,7 @@ from raftviz.core.explain.pages.event_answers import event_answer
 from raftviz.core.explain.pages.roots import UNKNOWN, RootLookup, together
 from raftviz.core.explain.wordings.bug_text import bug_sentence
 from raftviz.core.explain.wordings.clauses import as_sentence
+from raftviz.core.explain.wordings.introduced_ideas import LATER_LESSON, shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session import selection

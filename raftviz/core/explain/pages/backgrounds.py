@@ -101,6 +101,11 @@ def _pre_vote(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Back
     return (lookup.at(asked).silence(), lookup.result(asked)) if asked >= 0 else _NONE
 
 
+def _pre_count(lookup: RootLookup, _change: Change, values: ExplanationValues) -> Background:
+    asked = lookup.last_change("pre_asked", values.me, lookup.number)
+    return (lookup.at(asked).silence(), lookup.result(lookup.record.cause)) if asked >= 0 else _NONE
+
+
 def rivals(lookup: RootLookup, term: int, voters: tuple[int, ...]) -> Background:
     """Return why a term had an election, who competed in it, and how these voters have voted."""
     votes = (lookup.last_change("vote", voter, lookup.position_after) for voter in voters)
@@ -206,6 +211,10 @@ def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Ba
     return _NONE
 
 
+def _save(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Background:
+    return UNKNOWN, lookup.result(lookup.record.cause)
+
+
 def _heartbeat(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     """Tell why a leader sends entries again, or else what its heartbeats announce."""
     flights = [flight for flight in lookup.record.flights if carries_data(flight.message)]
@@ -245,6 +254,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     extensions.START_AFTER_PRE_VOTES: _timeout,
     extensions.GRANT_PRE_VOTE: _pre_vote,
     extensions.REFUSE_PRE_VOTE_TERM: _pre_vote,
+    extensions.COUNT_PRE_VOTE: _pre_count,
     why.WIN_ELECTION: _count,
     why.COUNT_VOTE: _count,
     why.GRANT_VOTE: _vote,
@@ -268,6 +278,7 @@ _FINDERS: dict[why.Reason, Callable[[RootLookup, Change, ExplanationValues], Bac
     why.FOLLOWER_COMMITS: _commit,
     why.COUNT_COPY: _commit,
     why.SEND_HEARTBEAT: _heartbeat,
+    why.ALREADY_DURABLE: _save,
     why.BACK_OFF: _response,
     why.NOTE_REFUSAL: _response,
 }

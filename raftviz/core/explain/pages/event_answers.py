@@ -82,7 +82,9 @@ def event_answer(lookup: RootLookup) -> WhyAnswer:
     if not question:
         fact = split_reason(headline.items[0])[0]
         question = say("{fact} Why?", fact=fact)
-        check = paragraph(*(item for item in check.items if str(item) != str(fact)))
+        # Further sentences build on the first one, so only a check that says nothing else can go.
+        if str(check) == str(fact) or change.kind is Kind.REQUEST:
+            check = NOTHING_SAID
     if isinstance(lookup.record.event, Acted) and not way:
         way = WhySentence(say(BY_ACTION), (number,))
     check = check or (

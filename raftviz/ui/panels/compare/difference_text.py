@@ -8,7 +8,7 @@ from raftviz.core.compare.action_differences import ActionDifference, action_dif
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.root_cause import CauseKind, CauseLink, cause_chain, counterpart_flight
 from raftviz.core.compare.state_differences import RULES, differing_fields, value_of
-from raftviz.core.explain.captions.hidden_ideas import LATER_LESSON, shown_text
+from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.wordings.action_text import ACTION_LABEL, act_sentence, event_words
 from raftviz.core.explain.wordings.bug_text import titled_reasons
 from raftviz.core.explain.wordings.event_text import (
@@ -18,6 +18,7 @@ from raftviz.core.explain.wordings.event_text import (
     message_words,
 )
 from raftviz.core.explain.wordings.field_text import field_words, value_words, whose_words
+from raftviz.core.explain.wordings.introduced_ideas import LATER_LESSON
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment, Record
