@@ -30,6 +30,7 @@ from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.tools.live.controller import LiveController
+from tests.core.session.sample_runs import ELECTED, played
 from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
@@ -235,8 +236,7 @@ def layouts(person: Person) -> Iterator[None]:
 def panels(person: Person) -> Iterator[None]:
     trigger(person, "next")
     yield
-    person.window.controller.select(None)
-    person.window.controller.go_on_until(is_win)
+    person.window.controller.open(played(ELECTED))
     trigger(person, "why", "why-up")
     yield
     trigger(person, "why-back")

@@ -100,9 +100,27 @@ def test_each_panel_reads_a_long_history_in_small_parts(
 ) -> None:
     counter = EventCounter(monkeypatch)
     person.window.controller.end()
-    for panel in ("why", "rules", "state-machines", "timeline", "clients", "plots"):
+    for panel in (
+        "story",
+        "deciding-rule",
+        "rules",
+        "state-machines",
+        "timeline",
+        "clients",
+        "plots",
+    ):
         counter.run(partial(person.window.context.show_panel, panel))
         assert counter.most <= MOST_IN_A_TURN, panel
+
+
+def test_an_answer_does_not_read_the_events_since_its_root(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    counter = EventCounter(monkeypatch)
+    counter.run(person.window.controller.end)
+    counter.run(partial(person.window.context.show_panel, "why"))
+    assert person.window.panels["why"].view.answer is not None
+    assert counter.most <= 2 * MOST_IN_A_TURN  # The diagram reads each of its events several times.
 
 
 def test_the_cause_of_a_value_is_found_in_small_parts(
