@@ -247,7 +247,7 @@ def _note_role(facts: FactIndex, number: int, old: Server, new: Server) -> None:
     if type(role) is not type(old.role) or new.current_term != old.current_term:
         facts.note(("role", new.id), number, _ROLES.index(type(role)))
         if isinstance(role, Candidate | Leader):
-            facts.note((type(role), new.current_term), number, new.id)
+            facts.note((type(role).__name__, new.current_term), number, new.id)
         if isinstance(old.role, Leader):
             facts.note(("led", new.id, old.current_term), number, new.current_term)
     if isinstance(role, Leader):

@@ -192,7 +192,9 @@ class RootLookup(CauseLookup):
         """Return the servers that became candidates or leaders of a term, with their events, the latest first."""
         return {
             server: event
-            for event, server in self.past.facts.backwards((role, term), self.position_after)
+            for event, server in self.past.facts.backwards(
+                (role.__name__, term), self.position_after
+            )
         }
 
     def silence(self, terms: int = _MOST_TERMS) -> WhySentence:
