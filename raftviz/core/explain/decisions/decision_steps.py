@@ -158,6 +158,8 @@ def decider_prefix(server: int, phrase: Phrase, naming: Naming) -> str:
 def deciding_rule(record: Record) -> str:
     """Return the id of the rule in the rule book that decided an event, or ""."""
     reasons = [because.reason for because in record.because if because.reason.id in RESULT_WORDS]
+    if why.REPLACE_ENTRIES in reasons:
+        return why.REPLACE_ENTRIES.rule  # The headline tells a deletion before a commit.
     results = [reason.rule for reason in reversed(reasons) if reason not in _AFTER_STEP_DOWN]
     return next(filter(None, (*results, *fired(record))), "")
 

@@ -87,8 +87,6 @@ def _timeout(lookup: RootLookup, _change: Change, _: ExplanationValues) -> Backg
 
 def _count(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     root, start = lookup.election(values.term, values.me)
-    if start and (failed := lookup.at(start.events[0]).failed_election()):
-        root = together(root, failed)
     return root, together(start, lookup.votes(values.term, values.me, change.counted or ()))
 
 
@@ -167,15 +165,13 @@ def _request(lookup: RootLookup, change: Change, _: ExplanationValues) -> Backgr
 def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     for entry in change.entries[:1] or _entries_of_sender(lookup, values.index):
         fault, created = lookup.absence(entry, [*change.servers])
-        if entry.command:
-            origin = of_causes(
-                attempts_before(lookup.past, entry.command.client, min(created.events, default=0))[
-                    :1
-                ]
-            )
-        else:
-            origin = lookup.clause(created.events, Kind.WIN)
-        return _in_order(fault or origin, created)
+        if fault or entry.configuration:
+            return _in_order(fault, created)
+        if not entry.command:
+            return _in_order(*lookup.win(entry.term), created)
+        appended = min(created.events, default=0)
+        attempts = attempts_before(lookup.past, entry.command.client, appended)
+        return _in_order(of_causes(attempts[:1]), created)
     return _NONE
 
 
@@ -194,20 +190,16 @@ def _conflict(lookup: RootLookup, change: Change, values: ExplanationValues) -> 
 
 def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     for entry in change.server.log.slice_with_compacted(values.index, values.index):
-        created = lookup.creation(entry)
         commands = [earlier for earlier in change.entries if earlier.command][:1]
-        origin = (
-            together(lookup.clause(created.events, Kind.WIN), created)
-            if not entry.command
-            else created
-        )
-        origin = together(*map(lookup.creation, commands), origin)
+        created = together(*map(lookup.creation, (*commands, entry)))
+        way = lookup.copies(entry, change.counted or [change.source])
         if values.leader:
-            event = lookup.index_reached_at(
-                "commit", values.leader, entry.index, lookup.position_after_cause
-            )
-            return origin, lookup.result(event)
-        return origin, lookup.copies(entry, change.counted or [change.source])
+            sent = lookup.position_after_cause
+            way = lookup.result(lookup.index_reached_at("commit", values.leader, entry.index, sent))
+        if entry.command or entry.configuration:
+            return created, way
+        root, win = lookup.win(entry.term)
+        return (root, together(win, created, way)) if root else (together(win, created), way)
     return _NONE
 
 

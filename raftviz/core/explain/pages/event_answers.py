@@ -142,7 +142,7 @@ def _question(lookup: RootLookup, change: Change) -> Phrase:
         return voice.phrase(text.worded("Why did {me} " + _QUESTIONS[change.kind] + "?"))
     if change.because and change.because.template == why.COUNT_VOTE.sentence:
         return voice.phrase(text.worded("Why does {me} need more <votes>?"))
-    return NOTHING_SAID
+    return say("Why is the network partitioned?") if change.record.has(PARTITION) else NOTHING_SAID
 
 
 def _check(lookup: RootLookup, change: Change) -> Phrase:

@@ -38,7 +38,7 @@ _MOST_FAULTS = 3
 _LASTING = "cut", "crashed"
 """The reasons of a loss that apply to all messages of a link."""
 
-_MOST_TERMS = 4
+_MOST_TERMS = 8
 """The root of an election is searched in this number of earlier terms."""
 
 Background = tuple[WhySentence, WhySentence]
@@ -212,9 +212,11 @@ class RootLookup(CauseLookup):
         if not isinstance(record.event, TimedOut) or record.cause < 0:
             return of_causes(causes_of(self.past, self.number, record)[:1])
         found = self._fault_since(server, record.cause)
-        if not found and terms and self.failed_election():
-            start = min(self.became(Candidate, server.current_term).values())
-            return self.at(start).silence(terms - 1)
+        if terms and self.failed_election():
+            # A series of elections has its root before the first one.
+            starts = self.became(Candidate, server.current_term)
+            root = self.at(starts.get(me, min(starts.values()))).silence(terms - 1)
+            return root if root.events else found or root
         return found
 
     def _fault_since(self, server: Server, since: int) -> WhySentence:
@@ -250,7 +252,14 @@ class RootLookup(CauseLookup):
         if start < 0:
             return UNKNOWN, UNKNOWN
         lookup = self.at(start)
-        return lookup.silence() or lookup.failed_election(), self.clause([start], Kind.ELECTION)
+        root = together(lookup.silence(), lookup.failed_election())
+        return root, self.clause([start], Kind.ELECTION)
+
+    def win(self, term: int) -> Background:
+        """Tell why a term had an election, and who won it."""
+        wins = self.became(Leader, term)
+        root, _ = self.election(term, next(iter(wins), 0))
+        return root, self.clause(wins.values(), Kind.WIN)
 
     def failed_election(self) -> WhySentence:
         """If the server's term had no winner before this event, name its candidates and the refusals."""
@@ -327,7 +336,7 @@ class RootLookup(CauseLookup):
         )
         if not losses:
             return self.clause(end[:1] if end else (), Kind.CRASH), created
-        template = "{created}, but did not reach {targets}"
+        template = "{created}, but {targets} did not get it"
         words = say(
             template,
             created=created.text,

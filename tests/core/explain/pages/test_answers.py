@@ -3,6 +3,7 @@
 import attrs
 import pytest
 
+from raftviz.core.explain.decisions.decision_steps import deciding_rule
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.session.selection import PickedClient, PickedEvent, PickedValue, PickedViolation
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
@@ -115,3 +116,20 @@ def test_the_work_does_not_grow_with_the_age_of_the_root():
         return work_of(lambda: asked.ask(subject))
 
     assert work(30_000) < 1.5 * work(300)
+
+
+@pytest.mark.parametrize("reason", [why.STORE_ENTRIES, why.LEADER_COMMITS, why.FOLLOWER_COMMITS])
+def test_a_no_op_has_the_root_of_its_election(reason):
+    asked = AskedRun().play("timeout S1", 200, "crash S1", 700)
+    assert root_of(asked, about(asked, reason)) == "crash S1"
+
+
+def test_a_series_of_elections_has_the_root_of_the_first():
+    asked = AskedRun(3).play("timeout S1", 100, "crash S3", 50, "crash S1", 1000)
+    assert root_of(asked, about(asked, why.START_ELECTION)) == "crash S1"
+
+
+def test_the_panel_and_the_page_name_the_same_rule_for_a_deletion():
+    asked = lost_booking()
+    answer = about(asked, why.REPLACE_ENTRIES)
+    assert deciding_rule(asked.branch[answer.event]) == answer.rule
