@@ -253,8 +253,8 @@ class ChangeText:
                 named = distinct_entries_words(
                     change.server.log.slice_with_compacted(index, index), change.term
                 )
-                members = moment.history.settings.cluster.configuration_of(change.server)
-                wording = usual if members.has_vote(change.source) else words.UNCOUNTED_COPY
+                voting = moment.history.settings.cluster.configuration_of(change.server)
+                wording = usual if voting.has_vote(change.source) else words.UNCOUNTED_COPY
                 return wording, {"entries": named or say("{index:entry}", index=index)}
             case kind if kind in SAVES:
                 if count_text.saving_words(change, moment, change.record.part) != words.SAVED:
