@@ -162,6 +162,14 @@ def _request(lookup: RootLookup, change: Change, _: ExplanationValues) -> Backgr
     return _in_order(left or wins, *(of_causes([attempt]) for attempt in attempts))
 
 
+def _first_attempt(lookup: RootLookup, entry: Entry) -> WhySentence:
+    """Tell how a client first sent the command of an entry."""
+    if not entry.command:
+        return UNKNOWN
+    appended = min(lookup.creation(entry).events, default=0)
+    return of_causes(attempts_before(lookup.past, entry.command.client, appended)[:1])
+
+
 def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> Background:
     for entry in change.entries[:1] or _entries_of_sender(lookup, values.index):
         fault, created = lookup.absence(entry, [*change.servers])
@@ -169,9 +177,7 @@ def _missing(lookup: RootLookup, change: Change, values: ExplanationValues) -> B
             return _in_order(fault, created)
         if not entry.command:
             return _in_order(*lookup.win(entry.term), created)
-        appended = min(created.events, default=0)
-        attempts = attempts_before(lookup.past, entry.command.client, appended)
-        return _in_order(of_causes(attempts[:1]), created)
+        return _in_order(_first_attempt(lookup, entry), created)
     return _NONE
 
 
@@ -197,7 +203,7 @@ def _commit(lookup: RootLookup, change: Change, values: ExplanationValues) -> Ba
             sent = lookup.position_after_cause
             way = lookup.result(lookup.index_reached_at("commit", values.leader, entry.index, sent))
         if entry.command or entry.configuration:
-            return created, way
+            return together(_first_attempt(lookup, entry), created), way
         root, win = lookup.win(entry.term)
         return (root, together(win, created, way)) if root else (together(win, created), way)
     return _NONE

@@ -133,3 +133,9 @@ def test_the_panel_and_the_page_name_the_same_rule_for_a_deletion():
     asked = lost_booking()
     answer = about(asked, why.REPLACE_ENTRIES)
     assert deciding_rule(asked.branch[answer.event]) == answer.rule
+
+
+def test_a_commit_begins_with_the_request_of_the_client():
+    asked = AskedRun().play("timeout S1", 100, 'request "book Lea" to S1', 100)
+    root = about(asked, why.LEADER_COMMITS).sentences[0].events[0]
+    assert asked.branch[root].part == -1

@@ -10,12 +10,15 @@ from PySide6.QtCore import QPointF, Qt
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.reasons import SEND_HEARTBEAT
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.drawing.symbols import halo
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.answer_draft import AnswerDraft
 from raftviz.ui.stage.diagram.events.causes import why_scope
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.layout.folding import columns_of
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.stage.diagram.sheets import (
     after_script,
@@ -188,3 +191,12 @@ def test_a_click_on_a_gap_chooses_no_event(qtbot, view):
     with qtbot.assertNotEmitted(view.event_chosen):
         click(qtbot, view, next(target for target in view.targets if target.is_gap))
     assert view.selected.is_gap
+
+
+def test_a_heartbeat_does_not_share_the_label_of_a_copy_for_another_server():
+    end = after_script("raft 1\ncluster 3 latency=10ms\ncrash S3\ntimeout S1\nrun 300ms\n").moment
+    sent = [at for at in range(end.count) if end.branch[at].has(SEND_HEARTBEAT)][-2]
+    endings = [end.branch.ending_of(flight.id) for flight in end.branch[sent].flights]
+    diagram = next(AnswerDraft(why_scope(end, [[sent], endings])).diagrams())
+    origin = columns_of(diagram, (), is_tight=False)[0][0]
+    assert {arrow.flight.target for arrow in origin.tokens} == {2, 3}

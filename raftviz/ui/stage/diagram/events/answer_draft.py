@@ -17,6 +17,7 @@ from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.reasons import SEND_HEARTBEAT
 from raftviz.ui.stage.diagram.events.broadcasts import votes_among_rivals
 from raftviz.ui.stage.diagram.events.cited_marks import plain_mark, with_numbers
 from raftviz.ui.stage.diagram.events.comparison import broadcast_of
@@ -122,7 +123,8 @@ class AnswerDraft(DiagramDraft):
                 origin, message = self._decision(flight), flight.message
                 end = messages.endings.get(flight.id, NEVER)
                 is_heartbeat = isinstance(message, AppendEntriesRequest) and not message.entries
-                is_news = origin in senders and end < self._last and not is_heartbeat
+                is_repeat = is_heartbeat or self._branch[origin].has(SEND_HEARTBEAT)
+                is_news = origin in senders and end < self._last and not is_repeat
                 if (
                     (flight.id in received or is_news or end < counted_at.get(broadcast, 0))
                     and self._lanes >= {flight.source, flight.target}

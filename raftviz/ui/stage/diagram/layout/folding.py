@@ -154,25 +154,24 @@ def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> b
 
 
 def _add_token(arrow: MessageArrow, station: Station | None, since: int) -> None:
-    """Label an arrow. The usual requests of a broadcast share the token that says most."""
+    """Label an arrow. Alike requests of a broadcast share the token that says most."""
     assert station is not None
 
     def is_usual(other: MessageArrow) -> bool:
-        is_alike = type(other.flight.message) is type(arrow.flight.message)
         return (
-            is_alike
+            _content(other) == _content(arrow)
             and other.start == station.spot
             and not (other.note or other.is_response or other.end is None)
         )
 
     for other in [*filter(is_usual, station.tokens)] if is_usual(arrow) else ():
-        if _weight(other) >= _weight(arrow):
+        if len(other.label) >= len(arrow.label):
             return
         del station.tokens[other]
     if (token := arrow.token(since)) not in station.tokens.values():
         station.tokens[arrow] = token
 
 
-def _weight(request: MessageArrow) -> tuple[bool, int]:
-    """Return how much the label of a request says: entries count most, and then a named term."""
-    return carries_data(request.flight.message), len(request.label)
+def _content(request: MessageArrow) -> tuple[type, bool]:
+    """Return what requests with one token have in common. A heartbeat must not be labelled as a copy."""
+    return type(request.flight.message), carries_data(request.flight.message)
