@@ -170,10 +170,8 @@ class SettingsPopover(QFrame):
         if focused is None or self.isHidden():
             return
         if any(panel.isAncestorOf(focused) for panel in self._context.panel_widgets.values()):
-            middle = focused.mapTo(
-                self._context.window, focused.visibleRegion().boundingRect().center()
-            )
-            if self.geometry().contains(middle):
+            corner = focused.mapTo(self._context.window, focused.rect().topLeft())
+            if focused.visibleRegion().translated(corner).intersects(self.geometry()):
                 self.close_wanted.emit()
 
     def _cancel(self) -> None:

@@ -122,6 +122,7 @@ def test_a_run_opens_in_the_window_at_the_crash(qtbot: QtBot, shared_window: Sha
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("shared_plots")
 def test_a_lesson_closes_only_if_the_student_confirms_it(
     qtbot: QtBot, shared_window: SharedWindow
 ) -> None:
