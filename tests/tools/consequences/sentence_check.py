@@ -338,10 +338,11 @@ def has_snapshot(run, server):
     return any(old.log.snapshot_index < new.log.snapshot_index for old, new in run.changes(server))
 
 
-@says("<server> answers? “ok”")
-def responds(run, server):
+@says("<server> answers? “<words>”")
+def responds(run, server, result):
     arrived = (record.event.flight for record in run.records if isinstance(record.event, Delivered))
-    return any(f.source == server and isinstance(f.message, ClientResponse) for f in arrived)
+    own = (flight.message for flight in arrived if flight.source == server)
+    return any(isinstance(it, ClientResponse) and result in ("ok", it.result) for it in own)
 
 
 @says("<server> gives? <words> (?:(?:his|her|the) ticket|their tickets)")
