@@ -107,7 +107,8 @@ def test_only_panels_that_show_the_time_are_updated_between_two_events(
         play_frame(person, ms(10))
         assert len(calls) == (panel in PANELS_WITH_TIME), panel
         play_frame(person, QUIET_US)
-        assert len(calls) == (panel in PANELS_WITH_TIME) + 1, panel
+        stays_open = panel != "why"  # Playing closes this page.
+        assert len(calls) == (panel in PANELS_WITH_TIME) + stays_open, panel
 
 
 def view_of(person: Person, name: str) -> QWidget:

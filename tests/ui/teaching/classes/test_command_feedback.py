@@ -7,6 +7,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QFileDialog
 
 from raftviz.core.session import event_search
+from raftviz.ui.base.activities import Activities, Activity
 from raftviz.ui.base.session.command_type import has_server
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.presenter.command_feedback import (
@@ -70,6 +71,7 @@ def return_to_slide(person: Person) -> None:
     while (mode := window.context.modes.innermost) and not said(person):
         mode.leave()
     window.filing.let_go()
+    window.context.get(Activities).resume(Activity.CLASS)
     window.context.show_panel("cluster")
     if not window.presenter.showing:
         press(person, "present")
