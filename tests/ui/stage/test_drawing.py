@@ -136,10 +136,8 @@ def misplaced_tokens(diagram: ClusterPicture) -> Iterator[str]:
 
 
 def sender_of(plan, sign) -> int:
-    """Return the server or client at which a lane begins, or the line that leads to it around a partition."""
+    """Return the server or client at which a lane begins."""
     start = sign.lane[:2]
-    if sign.around and dist(sign.around[-1], start) <= 2 * plan.token:
-        start = sign.around[0]
     return min((*plan.servers, *plan.clients), key=lambda address: gap(plan, address, *start))
 
 

@@ -99,12 +99,6 @@ def test_no_client_moves_while_others_come_and_go():
     assert len({(sign.client.name, sign.box) for sign in signs}) == 6
 
 
-def test_only_a_waiting_client_has_a_line():
-    picture = ring(after(LED, BOOKINGS[0], "partition S1", BOOKINGS[1]))
-    assert [sign.client.name for sign in picture.clients] == ["Ann", "Bob"]
-    assert [link.source for link in picture.links if link.kind == "contact"] == [-2]
-
-
 def test_a_vote_stays_after_a_win_and_a_crash():
     world = world_after("cluster 3 no_op=off; timeout S1; until leader == S1; crash S1")
     votes = [table_at(moment).rows[0].head.vote for moment in moments(world)[-3:]]

@@ -21,6 +21,7 @@ from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.partition import groups_of
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import passenger_of
 from raftviz.system.text_rules import for_display
@@ -48,8 +49,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_idle: bool = False
     is_passenger: bool = False
     is_rejected: bool = False
-    stays: bool = False
-    """Whether the client asks no other server by itself. Then even its short statuses name its server."""
+    names_server: bool = False
+    """Whether even the short statuses name the server: in a partition, or if the client asks no other one."""
     has_left: bool = False
     contact: int = 0
     verb: str = "got"
@@ -58,7 +59,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def statuses(self) -> tuple[str, ...]:
         """Complete wordings of what the client waits for or got, the longest first."""
-        places = (f"at {self.asked}", self.asked) if self.stays else ()
+        places = (f"at {self.asked}", self.asked) if self.names_server else ()
         if self.is_rejected:
             return f"rejected by {self.asked}", *places, "rejected"
         if self.receipts:
@@ -159,7 +160,8 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
             command,
             naming.name(operation.asked),
             is_rejected=is_rejected(moment, client),
-            stays=operation.waits,
+            names_server=operation.waits
+            or bool(groups_of(tuple(moment.state.hosts), moment.network)),
         )
     response = last_response(moment, client.id)
     holder = ticket_holder(*response) if response else ""

@@ -6,7 +6,6 @@ A lane is a flat arc. It bends further if it would touch another server, or the 
 from functools import lru_cache
 from itertools import dropwhile, groupby, pairwise, product, starmap
 from math import dist, hypot, inf, pi, sin, sqrt
-from operator import itemgetter
 from statistics import fmean
 from typing import NamedTuple
 
@@ -14,9 +13,7 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, LineSegment
-from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.model.tallies import MOST_NAMED
-from raftviz.ui.stage.ring.gates import gates_of, length_of, way_to
 from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, token_font, without_clients
 from raftviz.ui.stage.ring.tally_places import neighbors, tally_room
 
@@ -32,9 +29,6 @@ _DETOURS = sorted(
     if step or apex == 0.5
 )
 """The routes of a client's link, each after its cost. Their bends are fractions of the link's length."""
-
-_GATE_COST = 2.0
-"""A direct route is better than one from a gate, unless it crosses words or a tally."""
 
 _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 """Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds lanes."""
@@ -52,13 +46,12 @@ _STEPS = 32
 class _Route(NamedTuple):
     """A link passes about ``bend`` pixels beside the straight line, and bends most at the position ``apex``.
 
-    It ends below a client at the fraction ``port`` of this client's width, or else at a ``gate``.
+    It ends below a client at the fraction ``port`` of this client's width.
     """
 
     bend: float = 0.0
     apex: float = 0.5
     port: float = 0.5
-    gate: Point | None = None
 
 
 class Lane(NamedTuple):
@@ -135,13 +128,6 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
     return lane.until(next((part for part in parts if not area.faces(lane.at(part))), 0.5))
 
 
-def way_around(plan: RingLayout, source: Address, target: Address) -> tuple[Point, ...]:
-    """Return the line that joins a client to its lane, if this lane begins at a gate."""
-    client, server = sorted((source, target))
-    gate = _route(plan, client, server).gate if client < 0 and plan.sides else None
-    return way_to(gate, plan.clients[client], plan) if gate else ()
-
-
 def lane_in(area: SideArea, lane: Lane) -> Lane:
     """Return the end of a lane, from the tear at which it enters the area of its receiver."""
     parts = (step / 100 for step in range(99, 0, -1))
@@ -188,12 +174,8 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
 
 def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side: int = 0) -> Lane:
     """Return an arc from rim to rim. With a ``side`` of 1 or -1, return the lane on that side of the arc."""
-    bend, apex, port, gate = route
-
-    def anchor(address: Address) -> Point:
-        return gate if gate and address < 0 else plan.anchor(address, port)
-
-    line = LineSegment(*anchor(source), *anchor(target))
+    bend, apex, port = route
+    line = LineSegment(*plan.anchor(source, port), *plan.anchor(target, port))
     (ux, uy), (x, y) = line.direction, line.at(apex)
     spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
     cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
@@ -202,7 +184,7 @@ def _arc(plan: RingLayout, source: Address, target: Address, route: _Route, side
     aim = x - uy * aside, y + ux * aside
 
     def end(address: Address) -> tuple[float, float]:
-        x, y = anchor(address)
+        x, y = plan.anchor(address, port)
         ux, uy = LineSegment(x, y, *aim).direction
         reach = plan.reach if address > 0 else 0.0
         if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
@@ -223,7 +205,7 @@ def _route(plan: RingLayout, low: Address, high: Address) -> _Route:
 
 @lru_cache(maxsize=1024)
 def _detour(ring: RingLayout, client: Box, server: int) -> _Route:
-    """Return the route on which the link of a client crosses least. In a partition, it avoids the other sides."""
+    """Return the route on which the link of a client crosses least."""
     plan = attrs.evolve(ring, clients={-1: client})
     length, shortest = dist(plan.anchor(-1), plan.center(server)), _shortest_lane(plan)
     routes = [
@@ -231,11 +213,7 @@ def _detour(ring: RingLayout, client: Box, server: int) -> _Route:
         for effort, part, apex, port in _DETOURS
         if dist(plan.anchor(-1, port), plan.center(server)) >= min(length, shortest)
     ]
-    best = None
-    if area := plan.side_of(server):
-        every = sorted(routes + _routes_from_gates(plan, server, area), key=itemgetter(0))
-        best = _cheapest(plan, server, every, area)
-    return best or _cheapest(plan, server, routes) or _Route()
+    return _cheapest(plan, server, routes) or _Route()
 
 
 def _shortest_lane(plan: RingLayout) -> float:
@@ -243,44 +221,22 @@ def _shortest_lane(plan: RingLayout) -> float:
     return plan.radius + 2.5 * token_font(plan)
 
 
-def _routes_from_gates(plan: RingLayout, server: int, area: SideArea) -> list[tuple[float, _Route]]:
-    """Return the routes from the outer edge of an area, each after its cost. A good lane is long enough to follow."""
-    routes = []
-    for gate in gates_of(area, plan.font):
-        length = dist(gate, plan.center(server))
-        if length >= _shortest_lane(plan):
-            effort = _GATE_COST + length_of(way_to(gate, plan.clients[-1], plan)) / plan.height
-            effort += 3 * max(0.0, 2 - length / _shortest_lane(plan))
-            routes += [
-                (effort + 4 * abs(part), _Route(part * length, gate=gate))
-                for part in (0.0, 0.14, -0.14, 0.28, -0.28)
-            ]
-    return routes
-
-
-def _cheapest(
-    plan: RingLayout,
-    server: int,
-    routes: list[tuple[float, _Route]],
-    area: SideArea | None = None,
-) -> _Route | None:
-    """Return the route from client -1 that costs least with what it crosses, and stays in the ``area``."""
+def _cheapest(plan: RingLayout, server: int, routes: list[tuple[float, _Route]]) -> _Route | None:
+    """Return the route from client -1 that costs least with what it crosses."""
     obstacles = _obstacles(without_clients(plan), server)
     discs = [plan.center(other) for other in plan.servers if other != server]
     top = plan.clients[-1].at(0, 1)[1]
-    room = Box(0, top, plan.width, plan.footer.y - top)
+    room = Box(0, top, plan.width, plan.footer.y - top).grown(-plan.token, 0)
     best, least = None, inf
     for effort, route in routes:
         if effort >= least:
             break
-        cost, inside = effort, room if route.gate else room.grown(-plan.token, 0)
+        cost = effort
         for side in (1, -1):
             points = _arc(plan, -1, server, route, side).points(16)
             nearest = min(starmap(dist, product(points, discs)), default=inf)
             cost += max(0.0, plan.reach + 2 - nearest)
-            if cost >= least or not all(starmap(inside.contains, points)):
-                break
-            if area and not all(map(area.faces, points)):
+            if cost >= least or not all(starmap(room.contains, points)):
                 break
             lines = [*pairwise(points[::2])]
             cost += sum([weight for box, weight in obstacles if any(starmap(box.meets, lines))])

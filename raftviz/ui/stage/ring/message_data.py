@@ -18,7 +18,6 @@ from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import Shape
-from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
 
@@ -200,13 +199,11 @@ class LaneSign(NamedTuple):
     is_cut: bool = False
     uncut: Lane | None = None
     """If a single link is cut, the whole lane up to the receiver. No line crosses the tear of a partition."""
-    around: tuple[Point, ...] = ()
-    """The way of a client around the other sides of a partition, up to its end of the lane."""
 
     @property
     def box(self) -> Box:
         """A rectangle that contains the lane and its arrowhead."""
-        return (self.uncut or self.lane).box.including(self.around).grown(self.size, self.size)
+        return (self.uncut or self.lane).box.grown(self.size, self.size)
 
 
 class LossSign(NamedTuple):

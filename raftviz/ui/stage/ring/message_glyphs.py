@@ -5,9 +5,9 @@ The color shows the term of a message. Requests are solid, and responses are whi
 
 from collections.abc import Iterable
 from functools import lru_cache
-from math import cos, dist, pi, sin
+from math import cos, pi, sin
 
-from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Contour,
     Drawing,
@@ -174,11 +174,7 @@ def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
 
 
 def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
-    """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends.
-
-    The way of a client around a partition belongs to this symbol, because pages draw the curve themselves.
-    """
-    yield from _way_around(sign.around, sign.size, lane_pen(sign, theme), theme)
+    """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
     if sign.is_cut:
         if sign.uncut and not sign.face.is_dot:
             # A pale line shows for which server the message was meant.
@@ -189,23 +185,6 @@ def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
         return
     size = (0.85 if sign.face.is_dot else 1.2) * sign.size
     yield from _head(sign.lane, size, lane_pen(sign, theme).color)
-
-
-def _way_around(way: tuple[Point, ...], size: float, stroke: Stroke, theme: Theme) -> Drawing:
-    """Draw a line along the outer edge of the sides. Its margin shows that it touches no side and no tear."""
-    if way:
-        yield Figure(polylines(way[1:]), round_stroke(theme.surface, 1.4 * size))
-        yield Figure(_with_round_corners(way, 1.5 * size), stroke)
-
-
-def _with_round_corners(way: tuple[Point, ...], radius: float) -> Contour:
-    def towards(corner: Point, other: Point) -> Point:
-        return LineSegment(*corner, *other).at(min(0.5, radius / max(1.0, dist(corner, other))))
-
-    contour: Contour = (("move", *way[0]),)
-    for before, corner, after in zip(way, way[1:], way[2:], strict=False):
-        contour += ("line", *towards(corner, before)), ("quad", *corner, *towards(corner, after))
-    return *contour, ("line", *way[-1])
 
 
 def _head(lane: Lane, size: float, color: str) -> Drawing:
@@ -231,10 +210,7 @@ def link(sign: LinkSign, theme: Theme) -> Drawing:
     stroke, ink = round_stroke(theme.faint, theme.stroke), theme.text
     if sign.is_planned:
         stroke, ink = glyphs.planned_stroke(theme, 1), theme.accent
-    yield from _way_around(sign.around, size, stroke, theme)
     yield Figure(path, stroke)
-    if sign.kind == "contact":
-        return
     if sign.one_way:
         yield from _head(lane, size, stroke.color)
     if sign.kind == "cut":

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.messages import LostMessage, MessageState
-from raftviz.ui.stage.ring.lanes import lane_of, way_around
+from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, Way
 from raftviz.ui.stage.ring.token_faces import message_look
@@ -40,7 +40,7 @@ def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
     """Return the lane of a message."""
     link = look.source, look.target
     uncut = lane_of(plan, *link) if look.is_cut and not plan.are_apart(*link) else None
-    return LaneSign(look.lane, look.token, plan.token, look.is_cut, uncut, way_around(plan, *link))
+    return LaneSign(look.lane, look.token, plan.token, look.is_cut, uncut)
 
 
 def loss_sign(plan: RingLayout, lost: LostMessage) -> LossSign:

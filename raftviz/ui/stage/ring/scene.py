@@ -166,7 +166,7 @@ def still_parts(plan: RingLayout, ring: RingState, marks: Marks = NO_MARKS) -> C
             for client in ring.clients
         ]
     )
-    links = [*signs.contact_signs(plan, clients), *signs.link_signs(plan, ring.links)]
+    links = [*signs.link_signs(plan, ring.links)]
     for link in {marks.selected, marks.hovered}:
         if isinstance(link, PickedLink) and {link.source, link.target} <= {
             *plan.servers,

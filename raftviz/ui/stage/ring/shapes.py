@@ -229,7 +229,7 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
     if picture.groups:
         yield groups(picture.groups, picture.plan)
     for link in picture.links:
-        box = link.lane.box.including(link.around).grown(3 * link.size, 3 * link.size)
+        box = link.lane.box.grown(3 * link.size, 3 * link.size)
         yield _in_place(box, link, partial(message_glyphs.link, link))
     for text, box in picture.plan.server_labels:
         label = text, box, picture.plan.font
@@ -250,18 +250,9 @@ def side_captions(picture: ClusterPicture) -> Iterator[Placed]:
 def arrowhead(sign: LaneSign) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
-    box = sign.box if sign.uncut or sign.around else box
+    box = sign.box if sign.uncut else box
     face = sign.face
-    key = (
-        "head",
-        sign.lane,
-        face.color,
-        face.is_dot,
-        face.is_faint,
-        sign.is_cut,
-        sign.uncut,
-        sign.around,
-    )
+    key = ("head", sign.lane, face.color, face.is_dot, face.is_faint, sign.is_cut, sign.uncut)
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 

@@ -12,7 +12,7 @@ from raftviz.ui.stage.model.ring import FaultyLink, RingOccupants, RingState
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.label_layout import with_server_labels
-from raftviz.ui.stage.ring.lanes import lane_of, link_of, way_around
+from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.layout import layout, outline_layout
 from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
 from raftviz.ui.stage.ring.symbol_data import (
@@ -137,14 +137,4 @@ def link_signs(plan: RingLayout, links: Iterable[FaultyLink]) -> Iterator[LinkSi
     """Yield the links at their places."""
     for source, target, kind, is_one_way, is_planned in links:
         lane = (lane_of if is_one_way else link_of)(plan, source, target)
-        around = way_around(plan, source, target)
-        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned, around)
-
-
-def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[LinkSign]:
-    """Yield the link from each waiting client to its server, whose side of a partition matters."""
-    for sign in clients:
-        client, server = sign.client.id, sign.client.contact
-        if sign.client.asked and plan.side_of(server):
-            lane, around = lane_of(plan, client, server), way_around(plan, client, server)
-            yield LinkSign(client, server, lane, "contact", plan.token, around=around)
+        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned)

@@ -14,7 +14,6 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally
@@ -187,12 +186,10 @@ class LinkSign:
     source: Address
     target: Address
     lane: Lane
-    kind: Literal["cut", "slow", "pointed", "contact"]
+    kind: Literal["cut", "slow", "pointed"]
     size: float
     one_way: bool = False
     is_planned: bool = False
-    around: tuple[Point, ...] = ()
-    """The way of a client around the other sides of a partition, up to its end of the lane."""
 
     @property
     def is_faulty(self) -> bool:

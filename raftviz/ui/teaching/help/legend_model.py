@@ -94,6 +94,7 @@ Clients
 client | Client | A client sends one command at a time. It stays in the picture with its receipt until another client gets a response. A client with one passenger has this passenger's name, and its receipt is a ticket.
 client:broken | Broken receipt or torn ticket | A red receipt or ticket: the other red symbols contradict what the client was told.
 client:waiting | Waiting | The client has sent a command to this server, and waits for the response.
+    Clients reach all sides of a partition.
 shape:ask | Write or read | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response has the
     value.
@@ -106,8 +107,6 @@ side | Partition | No message between servers crosses the tear, but one that has
     whether it can elect a leader and commit entries. The cards of its servers have its tint. “Still” and “yet”
     mean that a change of the members is under way, which can reverse this. If raftviz is not sure, for example
     because of slow links or a bug, a side says only its size.
-contact:both | Client in a partition | A thin line joins each client to the server that it talks to. Clients reach all sides, so the line runs around the tear.
-    Clients belong to no side.
 cut:both | Cut link | A long barrier: all messages on this link are lost.
 cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
     Messages in the other direction arrive.

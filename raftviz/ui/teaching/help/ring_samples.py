@@ -105,7 +105,7 @@ def _client(client: ClientState) -> ClusterPicture:
     return _cluster(clients=(sign,))
 
 
-def _link(kind: Literal["cut", "slow", "contact"], *, one_way: bool = False) -> ClusterPicture:
+def _link(kind: Literal["cut", "slow"], *, one_way: bool = False) -> ClusterPicture:
     return _cluster(links=(symbols.LinkSign(1, 2, _LANE, kind, _TOKEN, one_way),))
 
 
@@ -146,7 +146,6 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "client": _client(ClientState(-1, "C1", receipts=("ok: x=1",))),
     "client:broken": _client(ClientState(-1, "C1", receipts=("ok: x=1",), is_broken=True)),
     "client:waiting": _client(ClientState(-1, "C1", "x=1", "S3")),
-    "contact:both": _link("contact"),
     "side": _cluster(sides=_SIDES),
     "groups": _cluster(
         groups=GroupsSign(_AREAS, (), _FONT, 19), servers=(_server(),), subjects=(PickedServer(3),)

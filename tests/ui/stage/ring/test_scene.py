@@ -329,12 +329,13 @@ def test_three_servers_use_the_area_of_the_ring() -> None:
 
 @pytest.mark.parametrize("groups", ["S1 S2 | S3 S4 S5", "S1 | S2 | S3 | S4 S5"])
 @pytest.mark.parametrize("asked", [(1, 3, 2), (4, 1, 3), (2, 2, 2, 2, 2)])
-def test_a_line_joins_a_client_to_the_side_that_it_talks_to(groups, asked) -> None:
+def test_in_a_partition_a_client_names_its_server_instead_of_having_a_line(groups, asked) -> None:
     seen = a_world()
     do(seen, f"partition {groups}", *(f"request x=1 to S{server}" for server in asked))
     shown = picture(seen, size=(320, 540))
-    ends = [(link.source, link.target) for link in shown.links if link.kind == "contact"]
-    assert ends == [*zip(seen.clients, asked, strict=True)]
+    assert not shown.links
+    shortest = [min(sign.client.statuses, key=len) for sign in shown.clients]
+    assert shortest == [f"S{server}" for server in asked]
 
 
 def test_clients_keep_their_places_in_a_partition() -> None:

@@ -15,7 +15,7 @@ from raftviz.ui.stage.model.ring_order import with_neighbors
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.stage.ring.lanes import lane_of, way_around
+from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 from tests.core.sim.worlds import a_world, do, played
@@ -143,25 +143,9 @@ def test_each_side_has_its_words_and_contains_its_lanes(count):
                 assert all(map(area.faces, lane_of(plan, *ends).points(16)))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("count", [3, 5, 7])
-def test_the_lanes_of_a_client_stay_on_the_side_of_their_server(count):
-    for groups in random_groups(count, 3):
-        plan = layout(RING, tuple(range(1, count + 1)), (-1,), groups=groups)
-        for server in plan.servers:
-            for ends in permutations((-1, server)):
-                assert all(map(plan.side_of(server).faces, lane_of(plan, *ends).points(16)))
-
-
-def test_a_line_around_the_other_side_joins_a_client_to_its_lane():
+def test_a_request_to_the_far_side_starts_at_its_client():
     plan = layout(RING, (1, 2, 3, 4, 5), (-1,), groups=((1, 2), (3, 4, 5)))
-    way = way_around(plan, -1, 4)
-    assert (way[0], way[-1]) == (plan.clients[-1].at(0.5, 1), lane_of(plan, -1, 4)[:2])
-
-
-def test_a_client_above_the_side_of_its_server_takes_the_direct_way():
-    plan = layout(RING, (1, 2, 3, 4, 5), (-1,), groups=((1, 2), (3, 4, 5)))
-    assert way_around(plan, -1, 1) == ()
+    assert plan.clients[-1].grown(4, 4).contains(*lane_of(plan, -1, 4).at(0))
 
 
 def test_the_requests_of_an_isolated_candidate_have_room():

@@ -65,7 +65,7 @@ SHOWN = {
         "is_in_memory": {"cell:memory"},
     },
     ClusterPicture: {
-        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way", "contact:both"},
+        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
         "sides": {"side"},
         "tallies": {"tally"},
         "groups": {"groups"},
