@@ -35,14 +35,14 @@ def ring_at(moment: Moment, servers: Order) -> tuple[Groups, Order, Regrouping |
     """Return the sides that the ring shows, its order, and how this order came about.
 
     A student decides in a ring without a tear, and the answer must not move the servers. So a partition that
-    is older than the decision has barriers instead.
+    is older than the decision has barriers instead, unless the members of each side are already neighbors.
     """
     branch, count, decided = moment.branch, moment.count, moment.staging.decided_count
     partitions, start = [groups_of(servers, moment.network)], None
     for _ in range(_MOST_SEARCHED):
         number = branch.last_new_network(count)
         if number is None or number < decided or (start and not partitions[0]):
-            if decided:
+            if decided and partitions[0] and with_neighbors(servers, partitions[0]) != servers:
                 partitions[0] = ()
             break
         before, count = groups_of(servers, moment.history.network_at(branch, number)), number

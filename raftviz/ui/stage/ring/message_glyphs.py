@@ -176,7 +176,9 @@ def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
 def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
     if sign.is_cut:
-        if sign.uncut and not sign.face.is_dot:
+        if sign.uncut and sign.face.is_dot:
+            return  # The link has a barrier. One more for each heartbeat would clutter the ring.
+        if sign.uncut:
             # A pale line shows for which server the message was meant.
             pale = blend(theme.surface, theme.muted, 0.35)
             yield Figure(curve(sign.uncut), round_stroke(pale, theme.stroke))

@@ -24,7 +24,8 @@ from raftviz.core.sim.staging import (
 )
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, board, sentence
-from tests.ui.worlds import picture
+from tests.core.sim.worlds import played
+from tests.ui.worlds import now, picture
 
 WRITTEN = "timeout S1; at 100ms request x=1 to S1 from C1"
 PARTITIONED = f"{WRITTEN}; at 300ms partition S1 | S2 S3"
@@ -182,11 +183,17 @@ def test_a_client_keeps_its_place_during_a_partition():
     )
 
 
-def test_a_partition_from_before_a_decision_has_barriers_instead_of_sides():
+def test_a_partition_from_before_a_decision_has_a_tear_if_no_server_must_move():
     moment = run(PARTITIONED).moment
     shown = picture(attrs.evolve(moment, staging=Staging(decided_count=moment.count)))
     assert shown.plan.servers == picture(run(WRITTEN).moment).plan.servers
-    assert [(link.source, link.target) for link in shown.links] == [(1, 2), (1, 3)]
+    assert (len(shown.sides), shown.links) == (2, ())
+
+
+def test_a_partition_from_before_a_decision_has_barriers_if_a_tear_would_move_servers():
+    moment = now(played("cluster 4\npartition S1 S3").world)
+    shown = picture(attrs.evolve(moment, staging=Staging(decided_count=moment.count)))
+    assert [(link.source, link.target) for link in shown.links] == [(1, 2), (1, 4), (2, 3), (3, 4)]
 
 
 def test_a_partition_after_a_decision_has_sides():

@@ -17,9 +17,10 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
+from raftviz.ui.stage.ring.message_glyphs import arrowhead
 from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 from tests.core.sim.worlds import a_world, do, played
-from tests.ui.worlds import now, picture
+from tests.ui.worlds import now, picture, step_until
 
 RING = (385.0, 535.0)
 
@@ -194,3 +195,11 @@ def test_the_requests_of_an_isolated_server_fit_into_its_side(isolated):
     shown = picture(played(text).world, size=RING)
     area = shown.plan.side_of(isolated)
     assert [all(map(area.faces, sign.box.corners)) for sign in shown.tokens] == [True] * 4
+
+
+def test_a_heartbeat_adds_no_barrier_to_that_of_its_cut_link():
+    seen = played("cluster 3\ntimeout S1\nrun 200ms\ncut S1 S2").world
+    step_until(seen, lambda world: not world.flights)
+    step_until(seen, lambda world: world.flights)
+    (lane,) = [sign for sign in picture(seen, size=RING).lanes if sign.is_cut]
+    assert [*arrowhead(lane, LIGHT)] == []
