@@ -53,8 +53,7 @@ def waiting_reasons(moment: Moment) -> str:
 
 def reasons_of_clients(moment: Moment, clients: Iterable[Client]) -> str:
     """Return ``waiting_reasons`` for these clients."""
-    secrecy = moment.secrecy
-    if not moment.is_free_play or secrecy.hides_cluster or not secrecy.shows_outlook:
+    if not _shows_reasons(moment):
         return ""
     name = moment.naming.name
     groups: dict[tuple[str, int], list[str]] = {}
@@ -90,12 +89,31 @@ def why_waiting(moment: Moment, client: Client) -> str:
     return DISK_FULL if host.disk.full else _why_unanswered(moment, host, operation)
 
 
+def is_request_deleted(moment: Moment, operation: Operation) -> bool:
+    """Return whether the server at which a client stays has deleted its entry, unless this is hidden."""
+    if not (operation.waits and _shows_reasons(moment)):
+        return False
+    server = moment.state.hosts[operation.asked].server
+    return _has_deleted(moment, server, operation, _last_sending(moment, operation))
+
+
+def _shows_reasons(moment: Moment) -> bool:
+    return moment.is_free_play and not moment.secrecy.hides_cluster and moment.secrecy.shows_outlook
+
+
+def _last_sending(moment: Moment, operation: Operation) -> int:
+    """Return the number of the event at which a client last sent its request."""
+    client = operation.command.client
+    sent = moment.branch.last_change(client, moment.count) or 0
+    while sent and not moment.branch[sent].flights:  # A client also changes without sending.
+        sent = moment.branch.last_change(client, sent) or 0
+    return sent
+
+
 def _why_unanswered(moment: Moment, host: Host, operation: Operation) -> str:
     """Return why a running server sends no response."""
     server, command, history = host.server, operation.command, moment.history
-    sent = moment.branch.last_change(command.client, moment.count) or 0
-    while sent and not moment.branch[sent].flights:  # A client also changes without sending.
-        sent = moment.branch.last_change(command.client, sent) or 0
+    sent = _last_sending(moment, operation)
     before = history.host_at(moment.branch, host.id, sent).server
     if _has_applied(before, server, operation) and _is_response_lost(moment, operation, sent):
         return RESPONSE_LOST

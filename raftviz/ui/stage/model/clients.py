@@ -18,6 +18,7 @@ from raftviz.core.explain.findings.receipts import (
     ticket_holder,
 )
 from raftviz.core.explain.harms.harm import Harm
+from raftviz.core.explain.wordings.waiting_clients import is_request_deleted
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_names import is_named_after
 from raftviz.core.sim.history import Moment
@@ -49,6 +50,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_idle: bool = False
     is_passenger: bool = False
     is_rejected: bool = False
+    is_deleted: bool = False
+    """Whether the asked server has deleted the entry for which the client waits."""
     names_server: bool = False
     """Whether even the short statuses name the server: in a partition, or if the client asks no other one."""
     has_left: bool = False
@@ -62,6 +65,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         places = (f"at {self.asked}", self.asked) if self.names_server else ()
         if self.is_rejected:
             return f"rejected by {self.asked}", *places, "rejected"
+        if self.is_deleted:
+            return f"waits, but {self.asked} deleted the entry", f"deleted at {self.asked}", *places
         if self.receipts:
             receipts = ", then ".join(self.receipts) + (" ✗" if self.is_broken else "")
             clause = f"{self.verb} {receipts}".lstrip()
@@ -160,6 +165,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
             command,
             naming.name(operation.asked),
             is_rejected=is_rejected(moment, client),
+            is_deleted=is_request_deleted(moment, operation),
             names_server=operation.waits
             or bool(groups_of(tuple(moment.state.hosts), moment.network)),
         )

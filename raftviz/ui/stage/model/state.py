@@ -332,8 +332,13 @@ def _clients(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Cl
 
 
 def _has_client(moment: Moment) -> bool:
-    """Return whether the last event changed a client, or began or ended the flight of its message."""
+    """Return whether the last event changed a client or the server at which it stays, or began or ended the flight of its message."""
     last = moment.branch[moment.count - 1]
+    operations = (client.operation for client in moment.state.clients.values())
+    if not last.keeps_server and any(
+        it and it.waits and it.asked == last.part for it in operations
+    ):
+        return True
     ended = [last.event.flight] if isinstance(last.event, (Delivered, Lost)) else []
     return last.part < 0 or any(min(it.source, it.target) < 0 for it in (*ended, *last.flights))
 

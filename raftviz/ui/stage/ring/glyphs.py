@@ -21,6 +21,7 @@ from raftviz.ui.base.theme.primitives import (
     polylines,
     round_stroke,
     rounded,
+    segment,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
@@ -215,7 +216,7 @@ def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Dr
     if 2 * high < size or most < size:
         return
     y = 0.58 * size * bool(status)
-    yield typeface.around(state.name, (0, -y), size, inks[0], bold=True, most=most + 4)
+    yield from _client_name(sign, (0, -y), typeface, inks[0])
     if status:
         yield typeface.around(status, (0, y), size, inks[1])
 
@@ -231,4 +232,17 @@ def _client_line(
     if status := next(fitting, ""):
         x = -(typeface.width(status, size) + 0.3 * size) / 2
         yield typeface.around(status, (used / 2, y), size, inks[1])
-    yield typeface.around(name, (x, y), size, inks[0], bold=True, most=most)
+    yield from _client_name(sign, (x, y), typeface, inks[0])
+
+
+def _client_name(
+    sign: symbol_data.ClientSign, center: Point, typeface: Typeface, ink: str
+) -> Drawing:
+    """Write the name of a client. If its entry was deleted, the name is struck through like that tile."""
+    size, most, y = small_font(sign.font), 2 * sign.half[0] - 4, center[1]
+    name = typeface.around(sign.client.name, center, size, ink, bold=True, most=most)
+    yield name
+    if sign.client.is_deleted:
+        yield Figure(
+            segment((name.x - 2, y), (name.x + name.width + 1, y)), round_stroke(ink, 0.1 * size)
+        )

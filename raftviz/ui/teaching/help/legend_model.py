@@ -94,7 +94,7 @@ Clients
 client | Client | A client sends one command at a time. It stays in the picture with its receipt until another client gets a response. A client with one passenger has this passenger's name, and its receipt is a ticket.
 client:broken | Broken receipt or torn ticket | A red receipt or ticket: the other red symbols contradict what the client was told.
 client:waiting | Waiting | The client has sent a command to this server, and waits for the response.
-    Clients reach all sides of a partition.
+    If the server has deleted this command, the client's name is struck through. Clients reach all sides of a partition.
 shape:ask | Write or read | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response has the
     value.
