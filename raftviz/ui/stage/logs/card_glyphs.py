@@ -9,6 +9,7 @@ from itertools import product
 
 from msgspec.structs import replace
 
+from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -230,8 +231,10 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
     if is_high and len(chips) < sum(value.is_named for value in machine.values):
         low = _chips(look, room, typeface, is_high=False)
         chips = max(chips, low, key=len)
-    if len(chips) < machine.count:
-        first = chips[0][2] if chips else box
+    if not chips:  # A lagging server has none of the seats that the other cards show.
+        yield typeface.in_box(counted(machine.count, "seat"), room, size, theme.muted, align=-1)
+    elif len(chips) < machine.count:
+        first = chips[0][2]
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
     for value, (title, text), chip in chips:
         # With a border, a value would look like an entry that is not known as committed.

@@ -213,6 +213,12 @@ def test_the_seats_of_a_lagging_server_begin_with_the_same_seat_as_the_others():
     assert [fixed_texts(piece.look, 124, 40)[:2] for piece in machines] == [["…", "seat 2"]] * 3
 
 
+def test_a_server_with_none_of_the_shown_seats_counts_its_own():
+    seats = tuple(ValueChip("Ann", seat=str(at)) for at in range(1, 8))
+    look = looks.MachineLook(MachineView(seats[:4], 4), 12, MachineView(seats, 7))
+    assert fixed_texts(look, 70, 40) == ["4 seats"]
+
+
 def test_an_empty_state_machine_has_no_text():
     assert fixed_texts(looks.MachineLook(MachineView(), 12), 124, 40) == []
 
