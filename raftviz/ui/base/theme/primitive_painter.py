@@ -61,7 +61,7 @@ def paint_primitives(painter: QPainter, drawing: Drawing) -> None:
         if isinstance(primitive, Figure):
             painter.setPen(qt_pen(primitive.stroke, primitive.opacity))
             painter.setBrush(_brush(primitive.fill, primitive.opacity, primitive.hatch))
-            painter.drawPath(qt_path(primitive.contour, primitive.stripes))
+            painter.drawPath(qt_path(primitive.contour, is_hatched=primitive.is_hatched))
         elif primitive.text:
             painter.setFont(_font(primitive.family, primitive.size, bold=primitive.bold))
             painter.setPen(QColor(primitive.color))
@@ -69,12 +69,12 @@ def paint_primitives(painter: QPainter, drawing: Drawing) -> None:
 
 
 @lru_cache(maxsize=512)
-def qt_path(contour: Contour, stripes: int = 0) -> QPainterPath:
+def qt_path(contour: Contour, *, is_hatched: bool = False) -> QPainterPath:
     """Return the path of a contour, or of its stripes. Do not change the result."""
     path = QPainterPath()
     for name, *numbers in contour:
         _STEPS[name](path, *numbers)
-    if not stripes:
+    if not is_hatched:
         return path
     box, bars = path.boundingRect(), QPainterPath()
     reach = box.width() + box.height()
@@ -82,7 +82,7 @@ def qt_path(contour: Contour, stripes: int = 0) -> QPainterPath:
         bars.addRect(at, -reach, 3, 2 * reach)
     place = QTransform.fromTranslate(box.center().x(), box.center().y())
     # Clipping would be simpler, but pages and SVG files need plain paths.
-    return place.rotate((45, -45, 90, 0)[(stripes - 1) % 4]).map(bars).intersected(path)
+    return place.rotate(45).map(bars).intersected(path)
 
 
 @lru_cache(maxsize=256)

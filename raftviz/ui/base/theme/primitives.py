@@ -32,13 +32,13 @@ class Stroke(msgspec.Struct, frozen=True, gc=False):
 
 
 class Figure(msgspec.Struct, frozen=True, gc=False):
-    """A line or an area. With a pattern from ``stripes_of``, only these ``stripes`` of the area are painted."""
+    """A line or an area. Of an area that ``is_hatched``, only diagonal stripes are painted."""
 
     contour: Contour
     stroke: Stroke | None = None
     fill: str | None = None
     opacity: float = 1.0
-    stripes: int = 0
+    is_hatched: bool = False
     hatch: Hatch = "solid"
 
 

@@ -6,7 +6,6 @@ hue, for color-blind readers and gray prints. Several terms can have the same co
 therefore shows the number of the term, too.
 """
 
-from collections import Counter
 from functools import lru_cache
 from typing import Any, Literal
 
@@ -136,21 +135,6 @@ class Theme:
 def first_with_color(term: int) -> int:
     """Return the first term that has the colors of this term, so that their symbols can be shared."""
     return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
-
-
-Stripes = tuple[tuple[int, int], ...]
-"""The terms of a picture that have stripes, each with the number of its pattern, from 1 on."""
-
-
-@lru_cache(maxsize=64)
-def stripes_of(terms: frozenset[int]) -> Stripes:
-    """Return the stripes that tell the terms of one picture apart. Of terms with one color, the highest has none."""
-    counts, stripes = Counter[int](), []
-    for term in sorted(terms, reverse=True):
-        color = first_with_color(term)
-        stripes += [(term, counts[color])] if counts[color] else []
-        counts[color] += 1
-    return tuple(stripes)
 
 
 @lru_cache(maxsize=1024)

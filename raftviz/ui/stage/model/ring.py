@@ -9,7 +9,6 @@ from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.sim.clients.client_rows import FEW_CLIENTS, ClientRow, client_row
 from raftviz.core.sim.links.partition import Groups
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.theme import Stripes
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring_order import Order, Regrouping
 from raftviz.ui.stage.model.servers import ServerState, Timer, timer_of
@@ -60,7 +59,6 @@ class RingState(NamedTuple):
     servers: tuple[ServerState, ...]
     timers: tuple[Timer | None, ...]
     own_server: int
-    stripes: Stripes
     clients: tuple[ClientState, ...]
     sides: tuple[tuple[SideState, int], ...]
     regrouping: Regrouping | None
@@ -114,7 +112,6 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         state.servers,
         tuple([timer_of(host, details) for host in state.cluster.hosts.values()]),
         _own_server(state),
-        state.stripes,
         shown_clients(state, subject.actors),
         tuple([(side, setting.side_number(side.servers[0])) for side in state.sides]),
         setting.regrouping,

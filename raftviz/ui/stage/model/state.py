@@ -34,7 +34,6 @@ from raftviz.core.sim.moment_counts import has_own_rule, known_variants
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
-from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.kept_details import DetailId, KeptDetails
 from raftviz.ui.stage.model.ring_order import Order, Regrouping, ring_at
@@ -46,9 +45,6 @@ _OF_ELECTIONS = "roles", "terms", "votes"
 """If an author hides all these details, elections are not taught yet, and their messages are hidden, too."""
 
 _VOTE_MESSAGES = RequestVoteRequest, RequestVoteResponse
-
-_LAST_ENTRIES = 16
-"""The terms of this number of entries at the end of each log count as terms of the picture."""
 
 
 @attrs.frozen
@@ -110,7 +106,6 @@ class StageState:
     servers: tuple[ServerState, ...]
     clients: tuple[ClientState, ...]
     sides: tuple[SideState, ...]
-    stripes: Stripes
     harm: Harm
     violations: Sequence[Violation]
     all_hosts: Mapping[int, Host]
@@ -245,7 +240,6 @@ def stage_state(
         servers,
         clients,
         sides,
-        _stripes(cluster, servers),
         harm,
         violations,
         all_hosts=whole.hosts,
@@ -389,16 +383,3 @@ def _sides(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Side
     return side_states(
         moment, cluster, setting.network, setting.groups, sides, hides_conclusions=is_hidden
     )
-
-
-def _stripes(cluster: State, servers: tuple[ServerState, ...]) -> Stripes:
-    terms = {server.term for server in servers}
-    if first_with_color(highest := max(terms)) == highest:
-        return ()
-    for host in cluster.hosts.values():
-        log = host.server.log
-        first = max(log.last_index - _LAST_ENTRIES, log.snapshot_index) + 1
-        terms.add(log.last_term)
-        if log.term_at(first) != log.last_term:
-            terms.update([entry.term for entry in log.slice(first, log.last_index)])
-    return stripes_of(frozenset(terms))

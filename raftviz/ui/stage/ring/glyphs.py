@@ -72,9 +72,6 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     elif face.role == "not a member":
         fill, outline = theme.surface, round_stroke(theme.faint, theme.stroke)
     yield Figure(disc, fill=fill)
-    if face.stripes and face.status is not Status.CRASHED:
-        paler = blend(fill, theme.surface, 0.3 if face.has_crown else 0.9)
-        yield Figure(disc, fill=paler, stripes=face.stripes)
     yield Figure(disc, outline)
     if face.is_broken:
         yield Figure(circle(0, 0, face.radius + 5), round_stroke(theme.broken, 2.6 * theme.stroke))

@@ -6,7 +6,7 @@ from functools import lru_cache
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.base.theme.theme import Stripes, first_with_color
+from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring import FaultyLink, RingOccupants, RingState
 from raftviz.ui.stage.model.ring_order import Order
@@ -55,13 +55,11 @@ def layout_of(
 
 def server_sign(plan: RingLayout, ring: RingState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
-    return _server_sign(plan, server, ring.stripes, is_own=server.id == ring.own_server)
+    return _server_sign(plan, server, is_own=server.id == ring.own_server)
 
 
 @lru_cache(maxsize=128)
-def _server_sign(
-    plan: RingLayout, server: ServerState, stripes: Stripes, *, is_own: bool
-) -> ServerSign:
+def _server_sign(plan: RingLayout, server: ServerState, *, is_own: bool) -> ServerSign:
     face = ServerFace(
         server.name,
         first_with_color(server.term),
@@ -70,7 +68,6 @@ def _server_sign(
         plan.radius,
         plan.font,
         _lines(plan, server, is_own=is_own),
-        dict(stripes).get(server.term, 0),
         server.is_broken,
     )
     return ServerSign(server.id, face, *plan.center(server.id), server.words)

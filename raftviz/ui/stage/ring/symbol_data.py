@@ -68,7 +68,6 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
     radius: float
     font: float
     lines: tuple[str, ...] = ()
-    stripes: int = 0
     is_broken: bool = False
 
     @property

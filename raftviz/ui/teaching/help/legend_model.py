@@ -32,7 +32,7 @@ from raftviz.ui.teaching.help.legend_samples import SAMPLES, Sample
 _TEXT = """\
 Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
-    use the same colors. If two terms in the picture have the same color, the lower term has stripes.
+    use the same colors. The colors repeat after six terms, and the number tells such terms apart.
 role:follower | Follower | A pale disc. The card of the server says its role.
 role:candidate | Candidate | A server that asks for votes. Its disc is pale, and has a tally of its votes.
     Its card says the role.

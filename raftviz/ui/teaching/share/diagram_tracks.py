@@ -75,7 +75,7 @@ class DiagramTracks:
         for count, state, subject in steps:
             # Most events change only timers and messages.
             cluster = state.cluster
-            inputs = state.setting, state.sides, state.servers, state.stripes, state.clients
+            inputs = state.setting, state.sides, state.servers, state.clients
             if self._plan is None or inputs != self._inputs:
                 self._inputs, self._plan = inputs, self._note_layers(count, state)
             around = (state.servers, waiting_links(state.clients)) if state.tallies else ()
@@ -110,7 +110,7 @@ class DiagramTracks:
         self._note("ground", count, ground, self._ground, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
-        self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)
+        self._note("servers", count, (plan, state.servers), self._servers, state)
         return plan
 
     def _note_timers(self, count: int, state: StageState) -> None:

@@ -14,11 +14,10 @@ from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World
-from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import note_of
 from raftviz.ui.stage.model.servers import server_state
 from raftviz.ui.stage.model.state import StageState, stage_state
-from tests.core.sim.worlds import a_world, do, led_by, played, run, wait
+from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.ui.stage.random_runs import every_moment, random_run
 from tests.ui.worlds import notes_in, now
 
@@ -31,7 +30,7 @@ def state_of(world: World, secrecy: Secrecy = NO_SECRETS) -> StageState:
 
 def shown(state: StageState) -> tuple[object, ...]:
     setting = state.setting
-    parts = state.servers, state.clients, state.sides, state.stripes
+    parts = state.servers, state.clients, state.sides
     return *parts, setting.groups, setting.regrouping, setting.bug_words, setting.around
 
 
@@ -147,20 +146,6 @@ def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
     around = state.setting.around
     assert server_state(state.moment, host, around).words != state.servers[1].words
-
-
-# Stripes
-
-
-@pytest.mark.parametrize("start", ["server S1 term=1", "server S1 term={high} log=1,{high}"])
-def test_the_older_of_two_terms_with_the_same_color_is_striped(start: str) -> None:
-    high = 1 + len(LIGHT.terms)
-    world = played(f"cluster 2\n{start.format(high=high)}\nserver S2 term={high}").world
-    assert state_of(world).stripes == ((1, 1),)
-
-
-def test_terms_with_different_colors_have_no_stripes() -> None:
-    assert not state_of(played("cluster 2\nserver S1 term=3 log=1,2,3").world).stripes
 
 
 # The subject

@@ -37,7 +37,6 @@ PLAIN = {
 SHOWN = {
     ServerFace: {
         "color": {"term"},
-        "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
         "is_broken": {"broken"},
