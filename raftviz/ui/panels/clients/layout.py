@@ -64,7 +64,6 @@ def chart(
     crowds: list[Crowd] = []
     for row, client in enumerate(clients):
         found = operations.between(client, scale.start_us, scale.end_us)
-        found = [o for o in found if o.answer is None or o.answer_us >= scale.start_us]
         if len(found) > MOST_BARS:
             end = found[-1].answer_us if found[-1].answer is not None else head_us
             x0, x1 = scale.x(found[0].call_us), scale.x(end)

@@ -175,6 +175,8 @@ class Operations(BranchIndex):
         own = self.of_client[client]
         low = max(0, bisect_right(own, first_us, key=lambda o: o.call_us) - 1)
         high = bisect_right(own, last_us, key=lambda o: o.call_us)
+        if own[low].answer is not None and own[low].answer_us < first_us:
+            low += 1
         return own[low:high]
 
     def how_many(self, count: int) -> tuple[int, int]:

@@ -160,6 +160,8 @@ def _paint_moments(painter: QPainter, seen: OperationsLayout, rows: Rows) -> Non
     """Paint a dot for each moment on the lower edge of its bar, where it covers no text."""
     theme, unit = rows.style.theme, rows.style.unit
     for number, (client, time_us) in enumerate(seen.moments, 1):
+        if client not in seen.clients:
+            continue
         x = rows.scale.x(time_us)
         center = rows.bar(seen.clients.index(client), x, x, 0.0).bottomLeft()
         colored(painter, pen(theme.surface, unit), theme.text)

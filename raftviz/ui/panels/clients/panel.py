@@ -113,12 +113,23 @@ class ClientsChart(TimeChart):
         operations = self._operations
         assert operations is not None
         scale, head = self._window.scale, self._window.head_us
-        waiting = operations.is_waiting
-        made_of = (operations, operations.changes, scale, head if waiting else 0)
+        waiting, clients = operations.is_waiting, self._clients()
+        made_of = (operations, operations.changes, scale, head if waiting else 0, clients)
         if self._chart is None or made_of != self._made_of:
             self._made_of = made_of
-            self._chart = chart(operations, scale, operations.clients, head)
+            self._chart = chart(operations, scale, clients, head)
+            self._fit_scroll_bar(len(clients))
         return self._chart
+
+    def _clients(self) -> list[Address]:
+        """Return the clients that have a row. If not all rows fit, omit those without a visible bar."""
+        operations, rows = self._operations, self._rows()
+        if operations is None:
+            return []
+        clients, span = operations.clients, (rows.scale.start_us, rows.scale.end_us)
+        if int(len(clients) * rows.pitch) <= rows.lanes.height:
+            return clients
+        return [client for client in clients if operations.between(client, *span)] or clients
 
     def _rows(self) -> Rows:
         scroll = self.verticalScrollBar().value()
@@ -132,7 +143,9 @@ class ClientsChart(TimeChart):
         if self.fills_stage:
             end_us = (self._window.head_us // _SPAN_STEP_US + 1.5) * _SPAN_STEP_US
             self._window.look_at(self._window.begins_us, end_us)
-        count = len(self._operations.clients) if self._operations is not None else 0
+        self._fit_scroll_bar(len(self._clients()))
+
+    def _fit_scroll_bar(self, count: int) -> None:
         rows, bar = self._rows(), self.verticalScrollBar()
         height = rows.lanes.height
         set_scroll_range(bar, height, rows.pitch, max(0, int(count * rows.pitch - height)))
@@ -221,7 +234,7 @@ class ClientsChart(TimeChart):
             self._choose(found)
             self._window.bring(found.call_us)
             rows, bar = self._rows(), self.verticalScrollBar()
-            top = round(self._operations.clients.index(found.client) * rows.pitch)
+            top = round(self._seen().clients.index(found.client) * rows.pitch)
             bar.setValue(min(max(bar.value(), top + int(rows.pitch - rows.lanes.height)), top))
 
     def _go(self, *, to_answer: bool) -> None:

@@ -1,6 +1,7 @@
 """The clients panel in the window."""
 
 import pytest
+from tests.core.sim.whiteboards import play
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QWheelEvent
 from PySide6.QtTest import QTest
@@ -253,3 +254,15 @@ def test_a_resting_lesson_shows_no_later_response(person: Person) -> None:
     view(person).show_seen(seen=True)
     view(person).show_session(session)
     assert only(person).answer is None
+
+
+@pytest.mark.slow
+def test_empty_rows_give_way_to_a_waiting_client(person: Person) -> None:
+    person.elect()
+    play(person.session, "; ".join(f"request x=1 from C{number}" for number in range(1, 13)))
+    while person.session.moment.time_us < 4_000_000:
+        person.session.step()
+    play(person.session, "request x=2 from C13")
+    person.press("F5")
+
+    assert view(person).chart._seen().clients == (-13,)
