@@ -9,7 +9,6 @@ from itertools import product
 
 from msgspec.structs import replace
 
-from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -232,7 +231,7 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
         low = _chips(look, room, typeface, is_high=False)
         chips = max(chips, low, key=len)
     if not chips:  # A lagging server has none of the seats that the other cards show.
-        yield typeface.in_box(counted(machine.count, "seat"), room, size, theme.muted, align=-1)
+        yield typeface.in_box(f"{machine.count} sold", room, size, theme.muted, align=-1)
     elif len(chips) < machine.count:
         first = chips[0][2]
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)

@@ -198,7 +198,7 @@ def test_a_single_column_of_seats_has_no_older_seat_of_a_lagging_server(sold):
     machines = shown(attrs.evolve(table, rows=(table.rows[0], lagging)), looks.MachineLook)
     assert [fixed_texts(piece.look, 65, 40) for piece in machines] == [
         ["…", "seat 3", "Ann"],
-        ["…"],
+        [f"{sold} sold"],
     ]
 
 
@@ -211,12 +211,6 @@ def test_the_seats_of_a_lagging_server_begin_with_the_same_seat_as_the_others():
     ]
     machines = shown(attrs.evolve(table, rows=tuple(rows)), looks.MachineLook)
     assert [fixed_texts(piece.look, 124, 40)[:2] for piece in machines] == [["…", "seat 2"]] * 3
-
-
-def test_a_server_with_none_of_the_shown_seats_counts_its_own():
-    seats = tuple(ValueChip("Ann", seat=str(at)) for at in range(1, 8))
-    look = looks.MachineLook(MachineView(seats[:4], 4), 12, MachineView(seats, 7))
-    assert fixed_texts(look, 70, 40) == ["4 seats"]
 
 
 def test_an_empty_state_machine_has_no_text():

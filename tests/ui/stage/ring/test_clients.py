@@ -45,7 +45,7 @@ def test_a_passenger_who_books_for_another_says_for_whom():
 def overwritten_booking():
     return played(
         "cluster 3 machine=seats\ntimeout S1\nrun 100ms\npartition S1\n"
-        'request "book Ann" to S1 and wait\ntimeout S2\nrun 100ms\nheal\nrun 150ms'
+        'request "book Ann" to S1 wait\ntimeout S2\nrun 100ms\nheal\nrun 150ms'
     ).world
 
 

@@ -146,7 +146,7 @@ def test_each_side_has_its_words_and_contains_its_lanes(count):
 
 def test_a_request_to_the_far_side_starts_at_its_client():
     plan = layout(RING, (1, 2, 3, 4, 5), (-1,), groups=((1, 2), (3, 4, 5)))
-    assert plan.clients[-1].grown(4, 4).contains(*lane_of(plan, -1, 4).at(0))
+    assert plan.clients[-1].grown(0, plan.font).contains(*lane_of(plan, -1, 4).at(0))
 
 
 def test_the_requests_of_an_isolated_candidate_have_room():
@@ -198,7 +198,7 @@ def test_the_requests_of_an_isolated_server_fit_into_its_side(isolated):
 
 
 def test_a_heartbeat_adds_no_barrier_to_that_of_its_cut_link():
-    seen = played("cluster 3\ntimeout S1\nrun 200ms\ncut S1 S2").world
+    seen = played("cluster 3\ntimeout S1\nrun 200ms\ncut S1 <-> S2").world
     step_until(seen, lambda world: not world.flights)
     step_until(seen, lambda world: world.flights)
     (lane,) = [sign for sign in picture(seen, size=RING).lanes if sign.is_cut]
