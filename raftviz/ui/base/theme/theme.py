@@ -14,10 +14,10 @@ import attrs
 _TERM_COLORS = {
     "teal": (("#006173", "#AAE1E8", "#006173"), ("#006678", "#06303A", "#149FAE")),
     "orange": (("#B85A0A", "#FFE9D2", "#B85A0A"), ("#BF5800", "#58301A", "#FFA552")),
-    "indigo": (("#3F247B", "#D2C6F0", "#3F247B"), ("#5A45C0", "#282058", "#9678F0")),
+    "indigo": (("#3F247B", "#B4C6F4", "#3F247B"), ("#4848A8", "#16224E", "#8088E8")),
     "pink": (("#BD2E85", "#FFE4F2", "#BD2E85"), ("#D03490", "#642248", "#FA7EBD")),
     "moss": (("#4E5111", "#CFE0A0", "#4E5111"), ("#405E4C", "#102A18", "#6FAE88")),
-    "violet": (("#9D4FD0", "#F3E7FF", "#9D4FD0"), ("#9E50D8", "#482A70", "#CE98EB")),
+    "violet": (("#A846D4", "#F3E7FF", "#A846D4"), ("#AA48D8", "#562670", "#CE98EB")),
 }
 """The ``solid``, ``fill`` and ``line`` colors of Raft terms, for light and for dark themes.
 

@@ -186,3 +186,10 @@ def test_high_contrast_themes_have_more_contrast_than_the_standard_themes(name: 
     assert contrast(strong.muted, strong.surface) > contrast(plain.muted, plain.surface)
     assert contrast(strong.edge, strong.surface) > contrast(plain.edge, plain.surface)
     assert strong.stroke > plain.stroke
+
+
+@themes
+def test_indigo_and_violet_differ_at_a_glance(theme: Theme) -> None:
+    indigo, violet = theme.term(3), theme.term(6)
+    assert distance("none", indigo.solid, violet.solid) > 15 * JUST_TOLD_APART
+    assert distance("none", indigo.fill, violet.fill) > 8 * JUST_TOLD_APART
