@@ -121,7 +121,7 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
     yield Figure(contour, fill=fill)
     if look.is_in_memory:
         hatching = theme.surface if look.commit == "known" else colors.line
-        yield Figure(contour, fill=blend(fill, hatching, 0.25), is_hatched=True)
+        yield Figure(contour, fill=blend(fill, hatching, 0.25), has_stripes=True)
     if look.is_harmed and look.commit == "known":  # Red alone is too similar to some terms.
         yield Figure(contour, Stroke(theme.surface, width + 2))
     yield Figure(contour, Stroke(line, width))

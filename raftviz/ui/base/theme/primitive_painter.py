@@ -61,7 +61,7 @@ def paint_primitives(painter: QPainter, drawing: Drawing) -> None:
         if isinstance(primitive, Figure):
             painter.setPen(qt_pen(primitive.stroke, primitive.opacity))
             painter.setBrush(_brush(primitive.fill, primitive.opacity, primitive.hatch))
-            painter.drawPath(qt_path(primitive.contour, is_hatched=primitive.is_hatched))
+            painter.drawPath(qt_path(primitive.contour, has_stripes=primitive.has_stripes))
         elif primitive.text:
             painter.setFont(_font(primitive.family, primitive.size, bold=primitive.bold))
             painter.setPen(QColor(primitive.color))
@@ -69,12 +69,12 @@ def paint_primitives(painter: QPainter, drawing: Drawing) -> None:
 
 
 @lru_cache(maxsize=512)
-def qt_path(contour: Contour, *, is_hatched: bool = False) -> QPainterPath:
+def qt_path(contour: Contour, *, has_stripes: bool = False) -> QPainterPath:
     """Return the path of a contour, or of its stripes. Do not change the result."""
     path = QPainterPath()
     for name, *numbers in contour:
         _STEPS[name](path, *numbers)
-    if not is_hatched:
+    if not has_stripes:
         return path
     box, bars = path.boundingRect(), QPainterPath()
     reach = box.width() + box.height()

@@ -32,13 +32,13 @@ class Stroke(msgspec.Struct, frozen=True, gc=False):
 
 
 class Figure(msgspec.Struct, frozen=True, gc=False):
-    """A line or an area. Of an area that ``is_hatched``, only diagonal stripes are painted."""
+    """A line or an area. Of an area that ``has_stripes``, only these stripes are painted."""
 
     contour: Contour
     stroke: Stroke | None = None
     fill: str | None = None
     opacity: float = 1.0
-    is_hatched: bool = False
+    has_stripes: bool = False
     hatch: Hatch = "solid"
 
 

@@ -154,7 +154,7 @@ def _draw_framed(
         case StorageFact(place="disk"):
             yield Figure(frame, Stroke(theme.muted, theme.stroke), theme.raised)
         case StorageFact(place="memory"):
-            yield Figure(frame, fill=blend(theme.surface, theme.muted, 0.13), is_hatched=True)
+            yield Figure(frame, fill=blend(theme.surface, theme.muted, 0.13), has_stripes=True)
             yield Figure(frame, Stroke(theme.faint, theme.stroke))
         case StorageFact(place="wiped" | "lost", values=values):
             end, y = words.x + words.width, box.y + 0.55 * box.h

@@ -326,7 +326,7 @@ def _clients(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Cl
 
 
 def _has_client(moment: Moment) -> bool:
-    """Return whether the last event changed a client or the server at which it stays, or began or ended the flight of its message."""
+    """Return whether the last event changed a client or its server, or began or ended its message's flight."""
     last = moment.branch[moment.count - 1]
     operations = (client.operation for client in moment.state.clients.values())
     if not last.keeps_server and any(

@@ -202,7 +202,7 @@ class Drawings:
             place = round(primitive.x, 1), round(primitive.y, 1), round(primitive.width, 1)
             return self._parts.number((style, primitive.text, *place))
         look = "", primitive.stroke, primitive.fill, primitive.opacity, primitive.hatch
-        path = self._paths.number(_path_text(primitive.contour, is_hatched=primitive.is_hatched))
+        path = self._paths.number(_path_text(primitive.contour, has_stripes=primitive.has_stripes))
         return self._parts.number((self._styles.number(look), path))
 
 
@@ -211,15 +211,15 @@ def _is_visible(primitive: Primitive) -> bool:
 
 
 @lru_cache(maxsize=1024)
-def _path_text(contour: Contour, *, is_hatched: bool) -> str:
+def _path_text(contour: Contour, *, has_stripes: bool) -> str:
     """Return a contour as the text of a path, with the same curves as in the window."""
     corners = {step[1:] for step in contour if step[0] in _STRAIGHT}
-    if not is_hatched and len(corners) == len(contour):  # Qt omits a line without a length.
+    if not has_stripes and len(corners) == len(contour):  # Qt omits a line without a length.
         return "".join(
             _STRAIGHT[name] + ",".join([f"{round(at, 2):g}" for at in point])
             for name, *point in contour
         )
-    path, text = qt_path(contour, is_hatched=is_hatched), ""
+    path, text = qt_path(contour, has_stripes=has_stripes), ""
     for step in map(path.elementAt, range(path.elementCount())):
         text += f"{'MLC '[step.type.value]}{round(step.x, 2):g},{round(step.y, 2):g}"
     return f"{text}Z" if contour[-1] == ("close",) else text
