@@ -129,7 +129,11 @@ class ClientsChart(TimeChart):
         clients, span = operations.clients, (rows.scale.start_us, rows.scale.end_us)
         if int(len(clients) * rows.pitch) <= rows.lanes.height:
             return clients
-        return [client for client in clients if operations.between(client, *span)] or clients
+        chosen = self.chosen.client if self.chosen else None
+        shown = [
+            client for client in clients if client == chosen or operations.between(client, *span)
+        ]
+        return shown or clients
 
     def _rows(self) -> Rows:
         scroll = self.verticalScrollBar().value()
