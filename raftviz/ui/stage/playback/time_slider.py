@@ -37,6 +37,7 @@ from raftviz.ui.stage.playback.slider_model import (
     SliderScale,
     TermIndex,
     TermSpan,
+    begins_period,
     move_ends,
     moves_after,
     named_places,
@@ -248,7 +249,7 @@ class TimeSlider(QWidget):
         return marks
 
     def labels(self) -> list[tuple[QRectF, str, Bookmark]]:
-        """Return the names of the bookmarks that have room. A name ends at its position, or else covers it."""
+        """Return the names of the bookmarks that have room. A name covers the time that it describes."""
         moment, ends, scale = self._moment, self._move_ends, word_scale()
         bookmarks = self._controller.session.known_bookmarks
         if not (bookmarks and self.shows_bookmarks) or moment.secrecy.hides_marks:
@@ -262,7 +263,10 @@ class TimeSlider(QWidget):
             text = metrics.elidedText(name, Qt.TextElideMode.ElideRight, room)
             if is_on_track and text and free <= x + padding:
                 width = metrics.horizontalAdvance(text) + padding
-                box = QRectF(max(free, x - width - 2), (self.height() - height) / 2, width, height)
+                left = x - width - 2
+                if not ends and begins_period(bookmark):
+                    left = min(x + 2, self.width() - width)
+                box = QRectF(max(free, left), (self.height() - height) / 2, width, height)
                 labels.append((box, text, bookmark))
                 free = box.right() + 4
         return labels

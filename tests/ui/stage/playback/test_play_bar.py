@@ -13,6 +13,7 @@ from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy, V
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.playback.time_slider import TimeSlider, handle_pieces, room_beside
+from tests.core.session.sample_runs import shipped
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, play
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -201,6 +202,17 @@ def test_the_name_of_a_bookmark_leads_to_it_even_in_another_branch(
         slider, Qt.MouseButton.LeftButton, pos=slider.labels()[1][0].center().toPoint()
     )
     assert not person.state.hosts[1].is_up
+
+
+@pytest.mark.parametrize(
+    ("name", "is_after"), [("leader-crashes", True), ("partition", True), ("split-vote", False)]
+)
+def test_only_the_name_of_a_bookmark_at_a_fault_covers_the_time_after_it(
+    shared_window: SharedWindow, name: str, is_after: bool
+) -> None:
+    slider = shared_window.open(shipped(name)).window.play_bar.slider
+    ((box, _, bookmark),) = slider.labels()
+    assert (box.left() > slider.x_of(bookmark.time_us)) == is_after
 
 
 def test_an_open_question_hides_the_names_of_bookmarks(
