@@ -135,6 +135,14 @@ def test_a_shipped_scenario_opens_without_a_file_to_save_to(
 
 
 @pytest.mark.slow
+def test_a_shipped_scenario_waits(started: Callable[[str | None, See], None]) -> None:
+    def see(window: MainWindow) -> None:
+        assert not window.controller.session.playback.playing
+
+    started("split-vote", see)
+
+
+@pytest.mark.slow
 def test_a_start_from_the_desktop_shows_file_errors_in_the_window(
     started: Callable[[str | None, See], None], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.cli.runs import play_scenario
 from raftviz.core.session.session import Session
-from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.actions.types import Crash, Heal, Partition
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.files.session_file import as_saved
@@ -95,3 +95,14 @@ def test_steps_show_each_note_of_a_scenario_up_to_its_ending(name: str) -> None:
             seen.add(told(session))
         assert seen - {""} == {note.mark.note for note in notes}
         assert notes[-1].end_us
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["figure-8", "partition", "stale-read"])
+def test_each_partition_and_healing_has_its_own_note(name: str) -> None:
+    session = shipped(name)
+    for branch in session.history.branches:
+        session.switch_to_branch(branch)
+        noted = {note.mark.time_us for note in session.narration.notes(session.moment)}
+        actions = branch.acts(0, len(branch))
+        assert {it.time_us for it in actions if isinstance(it.event.act, Partition | Heal)} <= noted

@@ -186,7 +186,10 @@ class SessionOpener(QObject):
         except UnreadableError as error:
             self._show_error(str(error))
             return
-        self._open_text(text, path.name, None if files.is_bundled(path) else path.absolute())
+        if files.is_bundled(path):  # These scenarios all wait, with or without a “look” line.
+            self._open_text(text, path.name, None, then=self._controller.pause)
+        else:
+            self._open_text(text, path.name, path.absolute())
 
     def _open_run(self, name: str, kind: DocumentKind) -> None:
         """Open a recording or a shared page. Saving the session never writes to this file."""

@@ -59,6 +59,8 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_shipped(person, name)
     person.window.resize(1280, 720)
+    climax_us = {"returning-server": 1_560_000, "stale-read": 1_030_000, "lost-entry": 815_000}
+    person.window.controller.seek(climax_us[name])
     for kind, pane in view_of(person).panes.items():
         side = beside(person).cursor(kind)
         assert pane.note.text() == side.narration.latest_note(side.moment).mark.note
