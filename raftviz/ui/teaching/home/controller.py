@@ -169,7 +169,9 @@ class HomeController(QObject):
         elif id_ in ENTRANCES:
             from raftviz.ui.teaching.home.job_sheets import job_sheet
 
-            page.show_sheet(job_sheet(id_, self._context, page.wanted, self._start_cluster))
+            page.show_sheet(
+                job_sheet(id_, self._context, page.wanted, self._start_cluster, lambda: self._theme)
+            )
         else:
             from raftviz.ui.teaching.home.lesson_sheets import LessonSheets
 

@@ -9,8 +9,10 @@ from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.system.plurals import counted
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_of
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, MORE, TEACH
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
+from raftviz.ui.teaching.home.thumbnail import ScenarioThumbnail
 from raftviz.ui.teaching.home.tiles import Tile
 
 _SIZES = (3, 5, 7)
@@ -48,7 +50,11 @@ def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
 
 
 def job_sheet(
-    id_: str, context: AppContext, wanted: HomeRequests, start_cluster: Callable[[int], object]
+    id_: str,
+    context: AppContext,
+    wanted: HomeRequests,
+    start_cluster: Callable[[int], object],
+    theme: Callable[[], Theme],
 ) -> HomeSheet:
     """Return the sheet of an entrance. ``start_cluster`` receives a number of servers."""
     entrance = ENTRANCES[id_]
@@ -62,10 +68,10 @@ def job_sheet(
         boards = [
             command_tile(context.actions["new-whiteboard"], wanted),
             command_tile(context.actions["analyze"], wanted),
-            *_scenario_tiles(WHITEBOARDS, wanted),
+            *_scenario_tiles(WHITEBOARDS, wanted, theme),
         ]
         sheet.add_section("Make moves on the whiteboard", boards, narrowest=215, most=4)
-        scenarios = _scenario_tiles(SCENARIOS, wanted)
+        scenarios = _scenario_tiles(SCENARIOS, wanted, theme)
         sheet.add_section("Watch a scenario", scenarios, narrowest=270, most=4)
     for heading, commands in entrance.sections.items():
         # The commands of an extra exist only with this extra.
@@ -81,9 +87,13 @@ def _cluster_tile(size: int, start: Callable[[int], object]) -> Tile:
     return tile.arrange()
 
 
-def _scenario_tiles(scenarios: dict[str, tuple[str, str]], wanted: HomeRequests) -> list[Tile]:
+def _scenario_tiles(
+    scenarios: dict[str, tuple[str, str]], wanted: HomeRequests, theme: Callable[[], Theme]
+) -> list[Tile]:
     files = shipped_scenarios()
     return [
-        Tile(name, *texts, partial(wanted.file.emit, str(files[name]))).arrange()
+        Tile(name, *texts, partial(wanted.file.emit, str(files[name]))).arrange(
+            ScenarioThumbnail(name, theme)
+        )
         for name, texts in scenarios.items()
     ]

@@ -1,0 +1,50 @@
+"""The small diagram on the tile of a scenario.
+
+Simulating all scenarios would delay the page, so the diagrams are generated SVG files. They name their
+colors, as in ``$text`` or ``$fill3``, so that one file serves all themes.
+"""
+
+from collections.abc import Callable
+from pathlib import Path
+from string import Template
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QPainter, QPaintEvent
+from PySide6.QtSvg import QSvgRenderer
+from PySide6.QtWidgets import QWidget
+
+from raftviz.resources import asset_path
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import word_scale
+from raftviz.ui.base.theme.theme import Theme
+
+WIDTH, HEIGHT = 256, 92
+
+
+def thumbnail_path(scenario: str) -> Path:
+    """Return the file with the diagram of a scenario that comes with raftviz."""
+    return asset_path("thumbnails") / f"{scenario}.svg"
+
+
+def colored(svg: str, theme: Theme) -> str:
+    """Replace the names of the colors by those of a theme."""
+    colors = {"text": theme.text, "surface": theme.surface, "broken": theme.broken}
+    for term in range(len(theme.terms) + 1):
+        colors |= {f"fill{term}": theme.term(term).fill, f"line{term}": theme.term(term).line}
+    return Template(svg).substitute(colors)
+
+
+class ScenarioThumbnail(QWidget):
+    """Shows the diagram of a scenario. ``theme`` returns the current theme."""
+
+    def __init__(self, scenario: str, theme: Callable[[], Theme]) -> None:
+        super().__init__()
+        self._svg, self._theme = thumbnail_path(scenario).read_text(encoding="utf-8"), theme
+        self.setFixedHeight(round(HEIGHT * word_scale()))
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        renderer = QSvgRenderer(colored(self._svg, self._theme()).encode())
+        renderer.setAspectRatioMode(Qt.AspectRatioMode.KeepAspectRatio)
+        with QPainter(self) as painter:
+            renderer.render(painter, self.rect())
