@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.compare.event_differences import Side
@@ -58,9 +59,10 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_shipped(person, name)
-    person.window.resize(1280, 720)
     climax_us = {"returning-server": 1_560_000, "stale-read": 1_030_000, "lost-entry": 815_000}
     person.window.controller.seek(climax_us[name])
+    person.window.resize(1280, 720)
+    QApplication.processEvents()
     for kind, pane in view_of(person).panes.items():
         side = beside(person).cursor(kind)
         assert pane.note.text() == side.narration.latest_note(side.moment).mark.note
