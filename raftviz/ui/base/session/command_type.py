@@ -88,7 +88,7 @@ class WindowCommand:
     Only commands that turn a setting on or off have this function.
     """
     formerly: tuple[str, ...] = ()
-    """Titles that the command had before. You can still find the command by these titles."""
+    """Earlier titles and other usual names. The search also finds the command by them."""
 
     @classmethod
     def for_panel(

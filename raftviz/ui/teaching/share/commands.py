@@ -33,6 +33,28 @@ def _copy_picture(context: AppContext) -> None:
     copy_picture(context)
 
 
+def _export_diagram(*, saves: bool) -> Run:
+    """Return a command that exports the visible diagram. Without one, it asks for a part of the run."""
+
+    def run(context: AppContext) -> None:
+        from raftviz.ui.stage.diagram.widgets.view import DiagramView
+        from raftviz.ui.teaching.share import saving
+        from raftviz.ui.teaching.share.picture import PicturePainter
+
+        views = (view for view in context.window.findChildren(DiagramView) if view.can_export)
+        view = max(views, key=lambda view: view.export_priority, default=None)
+        if view is None or (sheet := view.sheet) is None:
+            _export("diagram")(context)
+            return
+        painter = PicturePainter(saving.chosen_theme(context), present=view.present)
+        if saves:
+            saving.ask_to_save_picture(context, sheet, context.controller.session.title, painter)
+        else:
+            saving.copy_picture(context, painter.image(sheet, painter.content(sheet)))
+
+    return run
+
+
 @requires("The simulation has not started yet. Press Space to start it.")
 def _has_events(context: AppContext) -> bool:
     return len(context.controller.session.branch) > 0
@@ -68,6 +90,18 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "copy-picture", "Copy as picture", "Edit", ("Alt+Shift+X",),
         "Copy the picture and its sentence to the clipboard, for example for a slide.",
         _copy_picture,
+    ),
+    WindowCommand(
+        "copy-diagram", "Copy diagram", "Edit", (),
+        "Copy the diagram of the messages to the clipboard.",
+        _export_diagram(saves=False),
+        formerly=("Copy sequence diagram", "Copy message chart", "Copy both outcomes"),
+    ),
+    WindowCommand(
+        "save-diagram", "Save diagram…", "File", (),
+        "Save the diagram of the messages as a PNG, SVG or PDF file.",
+        _export_diagram(saves=True),
+        formerly=("Save sequence diagram", "Save message chart", "Save both outcomes"),
     ),
     WindowCommand(
         "copy-animation", "Copy as animation…", "Edit", ("Ctrl+Alt+G",),

@@ -88,7 +88,7 @@ class _ImageForm(ExportForm):
         """Ask for a file name and a format, and save the picture."""
         self.confirmed.emit()
         saving.ask_to_save_picture(
-            self.context, self._page(), self.session.title, self.theme.currentData()
+            self.context, self._page(), self.session.title, PicturePainter(self.theme.currentData())
         )
 
     def copy(self) -> None:

@@ -12,6 +12,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPainter
 from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import Text
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
@@ -47,6 +48,8 @@ class PicturePainter:
 
     theme: Theme
     size: tuple[int, int] = PICTURE_SIZE
+    present: Moment | None = None
+    """The moment up to which a growing diagram is drawn. Its secrecy applies."""
 
     def whole(self, page: PictureContents) -> QRect:
         """Return the area of a page before it is cropped."""
@@ -104,7 +107,7 @@ class PicturePainter:
         painter.fillRect(area, QColor(self.theme.surface))
         if isinstance(page, DiagramSheet):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            paint_primitives(painter, sheet_drawing(page, self.theme))
+            paint_primitives(painter, sheet_drawing(page, self.theme, self.present))
         else:
             self._paint_stages(painter, page)
         painter.restore()
@@ -170,7 +173,7 @@ class PictureExport:
 
     def _svg(self, page: PictureContents, area: QRect) -> bytes:
         if isinstance(page, DiagramSheet):
-            description = sheet_description(page)
+            description = sheet_description(page, self.painter.present)
         else:
             description = " ".join(side.sentence for side in page)
         return self.painter.svg(page, area, self.title, description)

@@ -69,7 +69,7 @@ def copy_picture(context: AppContext, image: QImage | None = None) -> None:
 
 
 def ask_to_save_picture(
-    context: AppContext, page: PictureContents, title: str, theme: Theme
+    context: AppContext, page: PictureContents, title: str, painter: PicturePainter
 ) -> None:
     """Ask for a file name, and save a picture."""
     kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in _SUFFIXES}
@@ -80,7 +80,7 @@ def ask_to_save_picture(
             if path.exists():  # The dialog has not asked whether to replace this file.
                 context.controller.show_status(f"{path} already exists. Choose another name.")
                 return
-        export = PictureExport(page, path, PicturePainter(theme), title)
+        export = PictureExport(page, path, painter, title)
         run_export(context, "picture", export, lambda: context.controller.show_saved_file(path))
 
     dialog = context.ask_for_new_file("Save picture", ";;".join(kinds), "raftviz.png", save)

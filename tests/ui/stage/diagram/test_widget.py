@@ -230,3 +230,26 @@ def test_endings_that_are_too_wide_scroll_and_keep_their_decision(qtbot):
     view.show_scopes(compared(*story_scopes("commit_any_term")))
     assert view.sheet.is_whole
     assert view.sheet.width > view.width()
+
+
+def first_request(view: DiagramView) -> DiagramTarget:
+    return next(target for target in view.targets if isinstance(target.item, PlacedArrow))
+
+
+def test_enter_on_an_arrow_chooses_its_message(view: DiagramView) -> None:
+    chosen, request = [], first_request(view)
+    view.message_chosen.connect(chosen.append)
+    view.uses_enter = True
+    view.select(request)
+    QTest.keyClick(view, Key.Key_Return)
+    assert chosen == [request.item.arrow.flight.id]
+
+
+def test_only_the_sign_of_a_request_chooses_a_message(view: DiagramView) -> None:
+    chosen, arrow = [], first_request(view).item.arrow
+    view.message_chosen.connect(chosen.append)
+    marks = (target for target in view.targets if isinstance(target.item, PlacedMark))
+    vote = next(target for target in marks if target.item.mark.spot == arrow.goal)
+    for target in (vote, win(view)):
+        click(view, target.box.at(0.5, 0.5))
+    assert chosen == [arrow.flight.id]

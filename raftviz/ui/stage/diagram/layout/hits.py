@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items
-from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
 _REACH_PX = 7
@@ -77,6 +77,19 @@ def target_at(targets: Sequence[DiagramTarget], x: float, y: float) -> DiagramTa
     """Return the nearest target, or None if all are too far from a point."""
     nearest = min(targets, key=lambda target: target.distance(x, y), default=None)
     return nearest if nearest and nearest.distance(x, y) <= _REACH_PX else None
+
+
+def flight_of(target: DiagramTarget, targets: Sequence[DiagramTarget]) -> int | None:
+    """Return the id of an arrow's flight, or of the request that leads to a sign."""
+    item = target.item
+    if isinstance(item, PlacedArrow):
+        return None if item.arrow.fate == "unsent" else item.arrow.flight.id
+    for other in targets:
+        if other.panel == target.panel and isinstance(other.item, PlacedArrow):
+            arrow = other.item.arrow
+            if arrow.goal == item.mark.spot and not arrow.is_response:
+                return arrow.flight.id
+    return None
 
 
 def section_at(sheet: DiagramSheet, x: float, y: float) -> int:

@@ -28,9 +28,16 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
-from raftviz.ui.stage.diagram.layout.hits import DiagramTarget, section_at, target_at, targets_of
+from raftviz.ui.stage.diagram.layout.hits import (
+    DiagramTarget,
+    flight_of,
+    section_at,
+    target_at,
+    targets_of,
+)
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
+from raftviz.ui.stage.diagram.widgets.export_buttons import ExportButtons
 
 CLICK_HINT = "Click an arrow or a mark to see why it happened."
 KEY_HINT = "Press Down and Up to go through the events."
@@ -60,6 +67,9 @@ class DiagramView(QWidget):
     event_chosen = Signal(int)
     """Emitted with the event of the mark or arrow on which the user has clicked or pressed Enter."""
 
+    message_chosen = Signal(int)
+    """Emitted after ``event_chosen`` with the id of a flight, for its arrow, its branch or its sign."""
+
     def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
         super().__init__()
         self._theme, self.font_px = theme, font_px
@@ -67,6 +77,9 @@ class DiagramView(QWidget):
         """What the user can do if the diagram has no events."""
         self.row_margin = 0
         """The width that the row for the reason leaves free at its right end."""
+        self.uses_enter = False
+        """Whether Enter chooses the selection, as it does in an answer. Otherwise it continues a lesson."""
+        self._buttons: ExportButtons | None = None
         self._drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
         self._only: int | None = None
@@ -110,6 +123,40 @@ class DiagramView(QWidget):
         self._marked_section = number
         self.update()
 
+    # Export
+
+    @property
+    def present(self) -> Moment | None:
+        """The moment up to which a growing diagram is drawn."""
+        return self._present
+
+    @property
+    def can_export(self) -> bool:
+        """Whether the user sees events in this diagram."""
+        return self.isVisible() and any(
+            not target.now.secrecy.hides_cluster for target in self.targets
+        )
+
+    @property
+    def export_priority(self) -> tuple[bool, bool, int]:
+        """If several diagrams are visible, the commands take the one with the highest value."""
+        is_clicked = self._buttons is not None and self._buttons.is_clicked
+        return is_clicked, self.hasFocus(), self.width() * self.height()
+
+    def _place_buttons(self) -> int:
+        """Show the buttons beside the reason, unless it needs their room. Return the width that they take."""
+        if (buttons := self._buttons) is None:
+            return 0
+        buttons.adjustSize()
+        left = self.width() - self.row_margin - buttons.width()
+        buttons.move(left, self.height() - buttons.height())
+        font = self._sizes.font
+        lines = self._row_lines(left - font) if self.selected else []
+        has_room = len(lines) * _LINE_HEIGHT * font <= self.height() - self._reason_top
+        is_on_slide = self.font_px != FONT_PX
+        buttons.setVisible(has_room and not is_on_slide and self.can_export)
+        return buttons.width() if buttons.isVisible() else 0
+
     # Layout
 
     @property
@@ -137,6 +184,12 @@ class DiagramView(QWidget):
         font = self._sizes.font
         lines = min(max(ceil(_LONG_REASON * font / max(1, self.width())), 2), 4)
         return self.height() - lines * _LINE_HEIGHT * font
+
+    @property
+    def _reason_top(self) -> float:
+        """Where the reason is drawn. It follows a low diagram directly."""
+        sheet = self.sheet
+        return min(sheet.height, self._row_top) if sheet and sheet.panels else 0
 
     def _lay_out(self) -> None:
         sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
@@ -202,7 +255,10 @@ class DiagramView(QWidget):
 
     def _choose(self, target: DiagramTarget | None) -> None:
         if target and not target.is_gap:
+            flight = flight_of(target, self.targets)
             self.event_chosen.emit(explained_event(target.item, target.now))
+            if flight is not None:
+                self.message_chosen.emit(flight)
 
     def _point_at(self, section: int) -> None:
         if not section and (selected := self.selected):
@@ -286,6 +342,8 @@ class DiagramView(QWidget):
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.Show and self._buttons is None:
+            self._buttons = ExportButtons(self)  # Only now is the widget in its window.
         if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave):
             self._point_at(0)
             self.update()
@@ -300,8 +358,8 @@ class DiagramView(QWidget):
             return False
         if key in (_Key.Key_Down, _Key.Key_Up):
             return bool(self.targets)
-        if key in _ENTER:  # Beside other diagrams, Enter continues a lesson.
-            return bool((selected := self.selected) and selected.scope.cited)
+        if key in _ENTER:
+            return bool((selected := self.selected) and (self.uses_enter or selected.scope.cited))
         return key in (*_STEPS, *_ENDS, _Key.Key_Escape) and self.selected is not None
 
     @guarded
@@ -327,6 +385,7 @@ class DiagramView(QWidget):
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
         sheet, selected = self.sheet, self.selected
+        margin = self.row_margin + self._place_buttons()
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(self._theme.surface))
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -338,13 +397,17 @@ class DiagramView(QWidget):
                     painter, sheet_drawing(sheet, self._theme, self._present, item, section)
                 )
                 painter.translate(self._offset)
-            paint_primitives(painter, self._row_drawing())
+            paint_primitives(painter, self._row_drawing(margin))
             if self.hasFocus() and not selected:
                 frame = rounded(Box(1, 1, self.width() - 2, self.height() - 2), 0)
                 paint_primitives(painter, [Figure(frame, Stroke(self._theme.accent, 2))])
 
-    def _row_drawing(self) -> Drawing:
-        if not (text := self.row_text):
+    def _row_lines(self, width: float) -> list[str]:
+        sizes = self._sizes
+        return wrapped_lines(self.row_text, width, partial(sizes.typeface.width, size=sizes.font))
+
+    def _row_drawing(self, margin: int) -> Drawing:
+        if not self.row_text:
             return
         sheet, theme, typeface, font = (
             self.sheet,
@@ -352,9 +415,9 @@ class DiagramView(QWidget):
             self._sizes.typeface,
             self._sizes.font,
         )
-        top = min(sheet.height, self._row_top) if sheet and sheet.panels else 0
-        line = Box(font / 2, top, self.width() - font - self.row_margin, _LINE_HEIGHT * font)
-        lines = wrapped_lines(text, line.w, partial(typeface.width, size=font))
+        top = self._reason_top
+        line = Box(font / 2, top, self.width() - font - margin, _LINE_HEIGHT * font)
+        lines = self._row_lines(line.w)
         most = max(1, int((self.height() - top) / line.h))
         if len(lines) > most:
             lines[most - 1 :] = [" ".join(lines[most - 1 :])]

@@ -1,0 +1,43 @@
+"""The buttons that copy and save a diagram. They run commands of the window, which knows the file formats."""
+
+from functools import partial
+
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QWidget
+
+from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.layouts import row_layout
+
+_TEXTS = {"copy-diagram": "Copy", "save-diagram": "Save…"}
+"""The ids of the commands, with the texts of their buttons."""
+
+
+class ExportButtons(QWidget):
+    """Has a button for each of these commands that the window of the ``diagram`` offers."""
+
+    def __init__(self, diagram: QWidget) -> None:
+        super().__init__(diagram)
+        self.is_clicked = False
+        """True while a button runs its command, which must choose among the visible diagrams."""
+        row = row_layout(self, margins=2, spacing=4)
+        previous = diagram
+        for action in _export_actions(diagram):
+            command = action.objectName()
+            button = tool_button(_TEXTS[command], tip=action.statusTip(), name=action.text())
+            button.setObjectName(command)
+            button.setProperty("compact", "true")
+            button.clicked.connect(partial(self._run, action))
+            row.addWidget(button)
+            self.setTabOrder(previous, button)
+            previous = button
+
+    def _run(self, action: QAction) -> None:
+        self.is_clicked = True
+        action.trigger()
+        self.is_clicked = False
+
+
+def _export_actions(widget: QWidget) -> list[QAction]:
+    while parent := widget.parentWidget():
+        widget = parent
+    return [action for action in widget.actions() if action.objectName() in _TEXTS]
