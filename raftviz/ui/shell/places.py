@@ -126,10 +126,11 @@ class Places(QWidget):
         # The text of a lesson needs the whole height of the window.
         layout = self._left_layout if arrangement.situation.has_text else self._layout
         if layout.indexOf(self._play_bar) < 0:
-            layout.addWidget(self._play_bar)
-        is_presenting = arrangement.situation.mode is WindowMode.PRESENTER
+            layout.insertWidget(1, self._play_bar)  # above the footers
+        situation = arrangement.situation
+        shows_slide = situation.is_slide and situation.mode is WindowMode.PRESENTER
         has_run = (has_stage or has_comparison) and wide not in FULL_PAGES
-        self._has_play_bar = has_run and not is_presenting
+        self._has_play_bar = has_run and not shows_slide
         self._show_play_bar()
 
     def _place_what_if(self, panel: str | None) -> None:

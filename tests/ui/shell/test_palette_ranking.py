@@ -86,3 +86,8 @@ def test_words_for_an_unfinished_action_find_the_same_answer(index, when):
 def test_a_name_of_a_guide_finds_it_first(index: ArticleIndex, typed: str) -> None:
     assert results(typed, index)[0].target == SUMMARY_GUIDE
     assert not ranked_results(typed, [], index, (), is_question_open=False).lacks_answer
+
+
+@pytest.mark.parametrize("typed", ["Sequence diagram", "message chart", "both outcomes"])
+def test_the_usual_names_of_a_diagram_find_its_exports(index: ArticleIndex, typed: str) -> None:
+    assert {"copy-diagram", "save-diagram"} <= {hit.target for hit in results(typed, index)[:4]}

@@ -1,5 +1,7 @@
 """Tests of the presenter mode."""
 
+from pathlib import Path
+
 import pytest
 from PySide6.QtCore import QRect
 from PySide6.QtGui import QColor
@@ -10,6 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.qt.screens import fill
 from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
+from raftviz.ui.base.widgets.saved_file_buttons import SAVED
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -21,9 +24,9 @@ def settle() -> None:
         QApplication.processEvents()
 
 
-def test_presenter_mode_shows_only_the_cluster_and_restores_the_window(person: Person) -> None:
+def test_presenter_mode_hides_the_tools_and_restores_the_window(person: Person) -> None:
     window = person.window
-    parts = (window.menu_bar, window.toolbar, window.play_bar, *window.places.cards.values())
+    parts = (window.menu_bar, window.toolbar, *window.places.cards.values())
     hidden = [part for part in parts if part.isVisible()]
     person.press("F11")
     assert window.isFullScreen()
@@ -33,6 +36,17 @@ def test_presenter_mode_shows_only_the_cluster_and_restores_the_window(person: P
     assert not window.isFullScreen()
     assert window.theme is LIGHT
     assert all(part.isVisible() for part in hidden)
+
+
+def test_presenter_mode_without_a_slide_has_the_play_bar(person: Person) -> None:
+    person.press("F11")
+    assert person.window.play_bar.isVisible()
+
+
+def test_presenter_mode_confirms_a_saved_file(person: Person) -> None:
+    person.press("F11")
+    person.window.controller.show_saved_file(Path("election.png"))
+    assert person.window.presenter.prompt.text == SAVED.format("election.png")
 
 
 def test_leaving_presenter_mode_restores_the_position_of_the_window(person: Person) -> None:

@@ -8,6 +8,8 @@ from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
 
+SAVED = "Saved: {}."
+
 _SHOWN_MS = 30_000
 
 _GAP = 14
@@ -34,7 +36,7 @@ class SavedFileButtons(QWidget):
     def show_file(self, name: str) -> None:
         """In the status bar, show the name of a saved file and buttons that open the file."""
         self._path = Path(name).absolute()
-        bar, message = self._status_bar, f"Saved: {self._path.name}."
+        bar, message = self._status_bar, SAVED.format(self._path.name)
         bar.showMessage(message, _SHOWN_MS)
         self.adjustSize()
         left = bar.fontMetrics().horizontalAdvance(message) + _GAP

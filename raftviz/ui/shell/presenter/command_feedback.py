@@ -5,6 +5,7 @@ which commands have a visible effect. Instead, this module compares the screen b
 """
 
 from collections.abc import Sequence
+from pathlib import Path
 
 from PySide6.QtCore import QEvent, QObject
 from PySide6.QtGui import QKeyEvent
@@ -19,6 +20,7 @@ from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
+from raftviz.ui.base.widgets.saved_file_buttons import SAVED
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -49,6 +51,7 @@ class CommandFeedback(QObject):
         """Whether a status message answers the teacher. It can come later, for example from a dialog."""
         self._has_answered = False
         context.controller.said.connect(self._repeat_status)
+        context.controller.file_saved.connect(self._confirm_file)
         context.arrangement.page_refused.connect(self._explain_page)
         for moved_on in (self._plans.slide_shown, context.controller.time_advanced):
             moved_on.connect(self._stop_listening)
@@ -102,6 +105,10 @@ class CommandFeedback(QObject):
 
     def _explain_page(self, panel: str) -> None:
         self._say(COVERS_SLIDE, panel_title(panel))
+
+    def _confirm_file(self, path: str) -> None:
+        if self._presenter.showing:
+            self._say(SAVED, Path(path).name)
 
     def _repeat_status(self, text: str) -> None:
         if not (text and self._is_listening and self._presenter.showing):

@@ -13,17 +13,17 @@ _SCALE = 1.5
 """The buttons are as large as the sentence above them."""
 
 _TEXTS = {
-    "play": "Pause",
     "request": "Write",
     "crash-leader": "Crash leader",
     "partition": "Partition",
     "heal": "Heal",
+    "compare": "Compare branches",
 }
 """The commands that have a button, with their texts."""
 
 
 class DemoBar(FlowRow):
-    """Stands below the picture while the presenter mode shows neither a plan nor a lesson."""
+    """Stands below the play bar while the presenter mode shows neither a plan nor a lesson."""
 
     def __init__(self, window: WindowParts) -> None:
         context, actions = window.context, window.context.actions
@@ -43,9 +43,9 @@ class DemoBar(FlowRow):
             self._plans.changed,
             self._plans.slide_shown,
             self._lessons.changed,
-            context.controller.playback_changed,
+            context.controller.state_changed,
             context.controller.session_changed,
-            actions["whiteboard"].changed,
+            context.controller.comparing.changed,
         ):
             signal.connect(self._follow)
         window.places.add_footer(self)
@@ -64,10 +64,9 @@ class DemoBar(FlowRow):
         sheet = f"QPushButton {{ font-size: {_SCALE * self._window.font().pointSizeF()}pt; }}"
         if sheet != self.styleSheet():
             self.setStyleSheet(sheet)
-        unwanted = "partition" if actions["heal"].isEnabled() else "heal"
+        unwanted = {"partition" if actions["heal"].isEnabled() else "heal"}
+        if len(session.history.branches) < 2 or self._context.controller.comparing.beside:
+            unwanted.add("compare")
         for command, button in self.buttons.items():
             button.setEnabled(actions[command].isEnabled())
-            button.setHidden(command == unwanted)
-        play = self.buttons["play"]
-        play.setHidden(session.is_on_whiteboard)
-        play.setText(_TEXTS["play"] if session.playback.playing else "Play")
+            button.setHidden(command in unwanted)

@@ -187,7 +187,7 @@ def test_a_presentation_without_slides_has_the_usual_buttons(person: Person) -> 
     QApplication.processEvents()
     bar = person.window.findChild(DemoBar)
     shown = [name for name, button in bar.buttons.items() if button.isVisible()]
-    assert shown == ["play", "request", "crash-leader", "partition"]
+    assert shown == ["request", "crash-leader", "partition"]
     bar.buttons["crash-leader"].click()
     assert not person.state.hosts[leader].is_up
     press(person, "present")

@@ -9,15 +9,22 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QToolButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.teaching.share.export_form import DiagramForm
-from tests.ui.user import Person
+from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings(seed=4)))
 
 
 @pytest.fixture
