@@ -17,7 +17,6 @@ _TEXTS = {
     "crash-leader": "Crash leader",
     "partition": "Partition",
     "heal": "Heal",
-    "compare": "Compare branches",
 }
 """The commands that have a button, with their texts."""
 
@@ -39,34 +38,21 @@ class DemoBar(FlowRow):
         for command, button in buttons.items():
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
             actions[command].enabledChanged.connect(self._follow)
-        for signal in (
-            self._plans.changed,
-            self._plans.slide_shown,
-            self._lessons.changed,
-            context.controller.state_changed,
-            context.controller.session_changed,
-            context.controller.comparing.changed,
-        ):
+        for signal in (self._plans.changed, self._plans.slide_shown, self._lessons.changed):
             signal.connect(self._follow)
         window.places.add_footer(self)
         self._follow()
 
     @guarded
     def _follow(self, *_: object) -> None:
-        plans, actions, session = (
-            self._plans,
-            self._context.actions,
-            self._context.controller.session,
-        )
+        plans, actions = self._plans, self._context.actions
         self.setVisible(plans.is_presenting and plans.show is None and self._lessons.run is None)
         if self.isHidden():
             return
         sheet = f"QPushButton {{ font-size: {_SCALE * self._window.font().pointSizeF()}pt; }}"
         if sheet != self.styleSheet():
             self.setStyleSheet(sheet)
-        unwanted = {"partition" if actions["heal"].isEnabled() else "heal"}
-        if len(session.history.branches) < 2 or self._context.controller.comparing.beside:
-            unwanted.add("compare")
+        unwanted = "partition" if actions["heal"].isEnabled() else "heal"
         for command, button in self.buttons.items():
             button.setEnabled(actions[command].isEnabled())
-            button.setHidden(command in unwanted)
+            button.setHidden(command == unwanted)
