@@ -31,6 +31,14 @@ class Offer:
     """If an action is rare, or a lesson has not introduced it, cards and *Selection* keep it behind “…”."""
     server: int = 0
     """In a list of servers, the server for which this item stands."""
+    past: Moment | None = None
+    """The earlier moment at which the action happens, unless it happens at the displayed time."""
+
+    def at(self, past: Moment) -> "Offer":
+        """Return this offer, and its choices, for an earlier moment."""
+        return attrs.evolve(
+            self, past=past, find_choices=lambda: (choice.at(past) for choice in self.choices)
+        )
 
     def for_server(self, server: int) -> "Offer":
         """Return this offer as an item in a list of servers."""

@@ -29,6 +29,7 @@ class PanelId(StrEnum):
     SYMBOLS = "legend"
     LOGS = "logs"
     STATE_MACHINES = "state-machines"
+    DIAGRAM = "diagram"
     TIMELINE = "timeline"
     CLIENTS = "clients"
     PLOTS = "plots"
@@ -59,6 +60,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     PanelId.SYMBOLS: ("Symbols", "Legend"),
     PanelId.LOGS: ("Logs",),  # this panel is always visible, too
     PanelId.STATE_MACHINES: ("State machines", "State machine"),
+    PanelId.DIAGRAM: ("Diagram",),
     PanelId.TIMELINE: ("Timeline",),
     PanelId.CLIENTS: ("Clients",),
     PanelId.PLOTS: ("Plots",),

@@ -271,7 +271,6 @@ class MainWindow(WindowParts):
         self.setAcceptDrops(True)
 
     def _connect(self) -> None:
-        from raftviz.core.session.selection import PickedMessage
         from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
         from raftviz.ui.panels.why.commands import explain_caption
         from raftviz.ui.shell.selection_opener import SelectionOpener
@@ -284,7 +283,7 @@ class MainWindow(WindowParts):
         self._connect_views(self.canvas, self.logs)
         timeline = self.timeline
         timeline.seek_wanted.connect(controller.seek)
-        timeline.message_picked.connect(lambda flight: controller.select(PickedMessage(flight)))
+        timeline.message_picked.connect(controller.select_drawn_message)
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
         self.caption.asked.connect(lambda: explain_caption(self.context))

@@ -23,7 +23,7 @@ ENTRIES = {
         ("variants",),
     ),
     "View": (
-        ("timeline", "clients", "machines", "plots"),
+        ("diagram", "timeline", "clients", "machines", "plots"),
         ("try-a-setting", "futures", "compare"),
         ("present", "theme", "larger", "smaller"),
     ),

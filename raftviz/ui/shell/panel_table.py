@@ -121,6 +121,12 @@ def _legend(_: AppContext) -> View:
     return LegendView()
 
 
+def _diagram(context: AppContext) -> View:
+    from raftviz.ui.stage.diagram_panel import RecentDiagram
+
+    return RecentDiagram(context)
+
+
 def _clients(_: AppContext) -> View:
     from raftviz.ui.panels.clients.panel import ClientsView
 
@@ -206,6 +212,7 @@ PANELS = (
     PanelRow(PanelId.GUIDES, Place.HELP, _guides),
     PanelRow(PanelId.GLOSSARY, Place.HELP, _glossary),
     PanelRow(PanelId.SYMBOLS, Place.HELP, _legend),
+    PanelRow(PanelId.DIAGRAM, Place.DRAWER, _diagram, shows_run=True),
     PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True),
     PanelRow(PanelId.CLIENTS, Place.DRAWER, _clients, shows_run=True),
     PanelRow(PanelId.STATE_MACHINES, Place.DRAWER, _machines, shows_run=True),

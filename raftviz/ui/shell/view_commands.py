@@ -275,6 +275,9 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: _logs(c).setFocus(),
     ),
     WindowCommand.for_panel(
+        PanelId.DIAGRAM, "View", (), "Show the latest messages as a sequence diagram, or message chart.",
+    ),
+    WindowCommand.for_panel(
         # On a French keyboard, the key of 6 is also the minus of “Smaller text”.
         PanelId.TIMELINE, "View", ("Ctrl+6", "Alt+T"), "Show the events of each server over time.",
     ),

@@ -25,6 +25,7 @@ from raftviz.core.session.detour import Detour
 from raftviz.core.session.edits import dispatch_together
 from raftviz.core.session.going_on import quiet_sentence
 from raftviz.core.session.moves import last_move
+from raftviz.core.session.past_messages import moment_in_flight
 from raftviz.core.session.refusal import refusal_of
 from raftviz.core.session.selection import Picked, PickedCommit, PickedEntry, PickedServer
 from raftviz.core.session.session import Session
@@ -99,6 +100,9 @@ class SessionController(SessionSelector):
         """During ``show_aside``: the open session, its position and its selection."""
         self._listed = lru_cache(maxsize=2)(
             lambda moment, picked: tuple(offers_for(moment, picked))
+        )
+        self._listed_in_past = lru_cache(maxsize=1)(
+            lambda past, picked: tuple(offer.at(past) for offer in offers_for(past, picked))
         )
         self._shown_state = self._state
         self._shows_hold = False
@@ -248,6 +252,7 @@ class SessionController(SessionSelector):
         with QSignalBlocker(self._undo_stack):
             self._undo_stack.clear()
         self._listed.cache_clear()
+        self._listed_in_past.cache_clear()
         self.selected, self._selected_on = None, session.branch
         self.ask_on_picture(None)
         self.session_changed.emit()
@@ -499,7 +504,18 @@ class SessionController(SessionSelector):
     @property
     def offers(self) -> tuple[Offer, ...]:
         """The list of what can be done to the selected thing. Without a selection, it is empty."""
+        if past := self._past_of_selection():
+            return self._listed_in_past(past, self.selected)
         return self._listed(self.acting_moment, self.selected) if self.selected else ()
+
+    def _past_of_selection(self) -> Moment | None:
+        """Return when the message that was selected in a chart was in flight, if the user can act then."""
+        message, session = self._drawn_message, self.session
+        if message is None or message is not self.selected:
+            return None
+        if session.is_recording or session.staging.is_lesson or session.staging.is_slide:
+            return None
+        return moment_in_flight(session.moment, message.flight_id)
 
     def offer(self, command: str) -> Offer | None:
         """Return the offer that a command takes: that of the selected thing, of its server, or of the cluster."""
@@ -565,8 +581,13 @@ class SessionController(SessionSelector):
         """Perform the action of an offer, or say why it is not possible."""
         if offer.obstacle:
             self._refuse(offer.obstacle)
-        else:
-            self.dispatch(offer.action, after=offer.after)
+            return
+        if past := offer.past:
+            if past.network.is_whiteboard:
+                self.pause()  # A playing move would end before the action.
+            self.session.restore_cursor(Cursor(past.branch, past.count, past.time_us))
+        self._drawn_message = None  # A second click must not open a second branch.
+        self.dispatch(offer.action, after=offer.after)
 
     def _refuse(self, reason: str) -> None:
         self.show_status(f"This action is not possible: {reason}.")

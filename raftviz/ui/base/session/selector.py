@@ -36,6 +36,8 @@ class SessionSelector(SessionPlayer):
         self.selected: Picked | None = None
         self.picture_question: PictureQuestion | None = None
         self._selected_on = session.branch
+        self._drawn_message: PickedMessage | None = None
+        """The selected message, if its actions can happen in the past."""
 
     def ask_on_picture(self, question: PictureQuestion | None) -> None:
         """Let clicks on the stage answer a question. After None, they select objects again."""
@@ -57,6 +59,13 @@ class SessionSelector(SessionPlayer):
         if picked != self.selected:
             self.selected = picked
             self.selection_changed.emit()
+
+    def select_drawn_message(self, flight_id: int) -> None:
+        """Select a message in a chart of the past. It keeps its actions after it has arrived."""
+        self._drawn_message = PickedMessage(flight_id)
+        if self.selected == self._drawn_message:
+            self.selected = None  # The panels must learn of these actions.
+        self.select(self._drawn_message)
 
     def _drop_hidden_selection(self) -> None:
         """Clear the selection if the object is secret, does not exist yet, or is not on the current branch."""

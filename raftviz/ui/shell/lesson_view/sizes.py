@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.step_needs import panels_of
 
 _PAGES = frozenset({"try-a-setting", "election-timeouts", "futures", "rules", "guides", "legend"})
-_ROWS = frozenset({"timeline", "state-machines", "clients", "plots"})
+_ROWS = frozenset({"diagram", "timeline", "state-machines", "clients", "plots"})
 _STAGE = frozenset({"cluster", "logs", "lessons"})
 
 _FOR_ROWS, FOR_CHART = 0.26, 0.41

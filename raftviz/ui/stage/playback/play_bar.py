@@ -55,8 +55,8 @@ class PlayBar(QFrame):
         self.present.clicked.connect(actions["end"].trigger)
         self.speed = state_buttons.SpeedButton(context.controller.set_speed)
         context.controller.speed_changed.connect(self.speed.show_playback)
-        tip = "Open or close the timeline, the clients, the state machines and the plots."
-        self.drawer = tool_button("Timeline ▴", tip=tip, name="Timeline")
+        tip = "Open or close the diagram, the timeline, the clients, the state machines and the plots."
+        self.drawer = tool_button("Diagram ▴", tip=tip, name="Diagram")
         self.drawer.setObjectName("drawer")
         self.drawer.clicked.connect(self._toggle_drawer)
         context.arrangement.changed.connect(self._show_drawer)
@@ -96,7 +96,7 @@ class PlayBar(QFrame):
 
     def _show_drawer(self) -> None:
         """Let the arrow point in the direction in which a click moves the drawer."""
-        self.drawer.setText("Timeline ▾" if self._drawer_panel() else "Timeline ▴")
+        self.drawer.setText("Diagram ▾" if self._drawer_panel() else "Diagram ▴")
 
     def _drawer_panel(self) -> str:
         """Return the id of the panel in the open drawer, or an empty text."""
@@ -107,7 +107,7 @@ class PlayBar(QFrame):
         if panel := self._drawer_panel():
             self._context.hide_panel(panel)
         else:
-            self._context.show_panel(PanelId.TIMELINE)
+            self._context.show_panel(PanelId.DIAGRAM)
 
     def _fit(self) -> None:
         """If the slider would become too short, omit the speed, the drawer's button and then the time."""

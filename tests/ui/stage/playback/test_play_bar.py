@@ -157,12 +157,12 @@ def test_on_the_whiteboard_the_slider_goes_from_move_to_move(
 def test_the_button_closes_the_drawer_whichever_tab_is_open(person: Person) -> None:
     context, button = person.window.context, person.window.play_bar.drawer
     button.click()
-    assert context.is_panel_shown("timeline")
+    assert context.is_panel_shown("diagram")
     context.show_panel("clients")
-    assert button.text() == "Timeline ▾"
+    assert button.text() == "Diagram ▾"
     button.click()
     assert context.arrangement.wide is None
-    assert button.text() == "Timeline ▴"
+    assert button.text() == "Diagram ▴"
 
 
 @pytest.mark.slow

@@ -98,6 +98,18 @@ class FrameDrawing(PanelDrawing):
         heading = sizes.words(_TIME).moved(0, y)._replace(x=0.4 * self._font)
         if not any(map(heading.touches, (*taken, *numbers))):
             yield self._text(_TIME, heading, theme.muted, -1)
+        if self._scope.changes and self.now.history.times.is_known:
+            yield from self._times(heading, y)
+
+    def _times(self, last: Box, y: float) -> Drawing:
+        """Draw the time of each broadcast that has room to the right of the ``last`` text."""
+        xs, now = dict(self._past), self.now
+        for number in sorted(xs.keys() & {it.broadcast for it in self._places.diagram.arrows}):
+            text = now.history.times.text(now.branch[number].time_us, 0)
+            box = self._sizes.pill(text).moved(xs[number], y)
+            if last.x + last.w < box.x < self._sheet.width - box.w:
+                yield self._text(text, box, self._theme.muted)
+                last = box
 
     def _numbers(self, flags: list[Box], y: float) -> dict[Box, str]:
         """Return the numbers of the sentences, each in the middle of its column or else at an edge."""

@@ -197,6 +197,8 @@ class _LaneDrawing(PanelDrawing):
             yield from symbols.note_drawing(
                 note, box, theme, self._sizes, color, bold=is_bold(mark, self._scope)
             )
+        if mark.signs and mark.number in self._scope.step and not now.secrecy.hides_marks:
+            yield symbols.halo(placed.box, theme.text, theme)
         compared = [index for lane, index in self._scope.outlined if lane == mark.lane]
         for sign, box in placed.signs:
             # A deleted entry is missing at the end of its lane, so it has its outline here.

@@ -33,6 +33,7 @@ from raftviz.ui.stage.diagram.events.model import (
     LaneSign,
     MessageArrow,
 )
+from raftviz.ui.stage.diagram.events.recent import RecentDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
@@ -66,6 +67,8 @@ _DETAILS = (
 
 def draft_of(scope: DiagramScope) -> DiagramDraft:
     """Return the draft for any scope."""
+    if scope.changes:
+        return RecentDraft(scope)
     return AnswerDraft(scope) if scope.cited else DiagramDraft(scope)
 
 

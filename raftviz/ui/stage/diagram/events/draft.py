@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache, cached_property
 from itertools import groupby, islice
 
@@ -59,7 +59,7 @@ from raftviz.ui.stage.diagram.events.visibility import shown_servers, shows_mess
 _MOST_CHANGES = 400
 """No sheet is wide enough for more changes, so a draft begins with this number of the last ones."""
 
-_QUIET = {*SAVES, Kind.LOST_MESSAGE, Kind.DETAIL, Kind.RETRY, Kind.KNOWN_COMMIT, Kind.REQUEST}
+QUIET = {*SAVES, Kind.LOST_MESSAGE, Kind.DETAIL, Kind.RETRY, Kind.KNOWN_COMMIT, Kind.REQUEST}
 
 _REPEATABLE = {*REFUSALS, Kind.REPEATED_VOTE, Kind.DECISION, Kind.DETAIL}
 """The kinds of marks that leave their server as it was."""
@@ -75,15 +75,21 @@ class DiagramDraft:
         """Returns the draft of the same events for an audience with another secrecy."""
         self._read()
 
-    def _read(self) -> None:
+    @cached_property
+    def _numbers(self) -> Sequence[int]:
+        """The events to read."""
         scope = self.scope
         events = range(min(scope.first, scope.past), scope.end.count)
-        changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= _QUIET)
+        changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= QUIET)
         oldest = (
             next(islice(changing, _MOST_CHANGES, None), None) if events[_MOST_CHANGES:] else None
         )
-        self.since = events.start if oldest is None else oldest + 1
-        self._messages = MessageIndex(scope, self.since, range(self.since, scope.end.count))
+        return events if oldest is None else range(oldest + 1, events.stop)
+
+    def _read(self) -> None:
+        scope = self.scope
+        self.since = next(iter(self._numbers), min(scope.first, scope.past))
+        self._messages = MessageIndex(scope, self.since, self._numbers)
         self._marks = {mark.spot: mark for mark in self._with_last_counts()} if self._lanes else {}
         self._events = defaultdict[int, list[int]](list)
         """For each lane, the numbers of its marks."""
@@ -137,9 +143,8 @@ class DiagramDraft:
     def _read_marks(self) -> Iterator[EventMark]:
         scope, said = self.scope, defaultdict[int, set[object]](set)
         named = {scope.focus, scope.awaited, *(harm.event for harm in scope.harms)}
-        for number, record in enumerate(
-            self._branch.records(self.since, scope.end.count), self.since
-        ):
+        for number in self._numbers:
+            record = self._branch[number]
             if number not in named and is_routine(record):
                 continue
             request = ended_flight(record)
@@ -155,7 +160,7 @@ class DiagramDraft:
                 mark.notes,
                 self._move_of(number),
             )
-            is_same = request and mark.kind in _REPEATABLE and kinds_of(record) <= _QUIET
+            is_same = request and mark.kind in _REPEATABLE and kinds_of(record) <= QUIET
             if not is_same or mark.is_result or number in named:
                 said[mark.lane].clear()
             elif content in said[mark.lane]:

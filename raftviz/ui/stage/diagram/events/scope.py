@@ -37,6 +37,10 @@ class DiagramScope:
     """In an answer of *Why?*, the events of each sentence."""
     outlined: frozenset[tuple[int, int]] = frozenset()
     """The servers and indexes of the entries that this answer compares."""
+    changes: tuple[int, ...] = ()
+    """In the panel *Diagram*, the events that change something. Silences lie between them."""
+    step: tuple[int, ...] = ()
+    """The events of the present step, which get an outline."""
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""

@@ -1,4 +1,4 @@
-"""The diagram of the latest moves on the whiteboard."""
+"""The diagram of the latest moves on the whiteboard, or of the latest broadcasts."""
 
 from bisect import bisect_left
 from collections.abc import Sequence
@@ -62,7 +62,7 @@ class MovesView(DiagramView):
 
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
-        self._shown: tuple[Moment, list[Violation]] | None = None
+        self._shown: tuple[Moment, list[Violation]] | DiagramScope | None = None
         self._fitted_for: object = None
         self.empty_text = NO_MOVES
         self.first = 0
@@ -75,8 +75,19 @@ class MovesView(DiagramView):
             end = moment_after(end, move.first)
         shown = end, [violation for violation in session.violations if violation.event < end.count]
         if shown != self._shown:
-            self._shown = shown
+            self._shown, self.empty_text = shown, NO_MOVES
             self.update()
+
+    def show_recent(self, scope: DiagramScope, empty_text: str) -> None:
+        """Show a part of a run with a clock. Its events are read when it is painted."""
+        if (scope, empty_text) != (self._shown, self.empty_text):
+            self._shown, self.empty_text = scope, empty_text
+            self.update()
+
+    @property
+    def has_flying_message(self) -> bool:
+        """Whether a drawn message is still on its way."""
+        return any(arrow.fate == "flying" for draft in self._drafts for arrow in draft.arrows)
 
     @property
     def sheet(self) -> DiagramSheet | None:
@@ -84,8 +95,12 @@ class MovesView(DiagramView):
         room = self.width() - self._bar.sizeHint().width(), self._row_top, self._sizes
         if self._shown and self._fitted_for != (self._shown, room):
             self._fitted_for = self._shown, room
-            end, violations = self._shown
-            self.show_scopes([fitting_moves(end, violations, *room, self.first)])
+            scope, key = self._shown, self._selected_key
+            if not isinstance(scope, DiagramScope):
+                scope = fitting_moves(*scope, *room, self.first)
+            goes_on = any(draft.scope.end.branch is scope.end.branch for draft in self._drafts)
+            self.show_scopes([scope])
+            self._selected_key = key if goes_on else None
         return super().sheet
 
     @property

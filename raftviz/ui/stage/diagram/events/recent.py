@@ -1,0 +1,92 @@
+"""The last broadcasts of a run with a clock, and the silences between them.
+
+Hours of heartbeats can lie between two broadcasts. So an index knows the events that change something,
+and the draft reads only the events near them.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import pairwise
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.branch_index import BranchIndex
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch, Moment, Record
+from raftviz.ui.stage.diagram.events.draft import QUIET, DiagramDraft
+from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.events.marks import ELECTIONS
+from raftviz.ui.stage.diagram.events.model import EventMark
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+BROADCASTS = 6
+SILENCE = "quiet for {}"
+
+_OPENING = {*ELECTIONS, Kind.APPEND}
+
+# These numbers of events are multiplied by the number of servers.
+_NEAR, _MOST_CHANGES = 8, 4 * BROADCASTS
+
+
+class ChangeIndex(BranchIndex):
+    """The numbers of the events that change something."""
+
+    def __init__(self, branch: Branch, parent: "ChangeIndex | None") -> None:
+        super().__init__(branch, parent)
+        self._changes: list[int] = parent.last(branch.fork, branch.fork) if parent else []
+
+    def _note(self, number: int, record: Record) -> None:
+        if isinstance(record.event, Acted) or not kinds_of(record) <= QUIET:
+            self._changes.append(number)
+
+    def last(self, most: int, count: int) -> list[int]:
+        """Return the last ``most`` changes among the first ``count`` events."""
+        end = bisect_left(self._changes, count)
+        return self._changes[max(0, end - most) : end]
+
+
+def recent_scope(end: Moment, violations: Sequence[Violation], index: ChangeIndex) -> DiagramScope:
+    """Return the scope of the last broadcasts before a moment."""
+    changes = index.last(_MOST_CHANGES * len(end.servers), end.count)
+    openings = [number for number in changes if kinds_of(end.branch[number]) & _OPENING]
+    first = openings[-BROADCASTS] if openings[BROADCASTS:] else min(changes, default=end.count)
+    return DiagramScope(end, first, tuple(violations), changes=tuple(changes))
+
+
+class RecentDraft(DiagramDraft):
+    """The marks and arrows of a scope that knows its ``changes``, with a gap for each long silence."""
+
+    def _read(self) -> None:
+        super()._read()
+        self.marks = sorted((*self.marks, *self._silences()), key=lambda mark: mark.spot)
+
+    @cached_property
+    def _numbers(self) -> Sequence[int]:
+        scope, branch = self.scope, self._branch
+        reach, events = _NEAR * len(scope.end.servers), range(scope.first, scope.end.count)
+        anchors = *scope.changes, *(harm.event for harm in scope.harms)
+        near = {at for it in anchors for at in range(it - reach, it + reach) if at in events}
+        # A slow request and its response can end in a silence.
+        flying = {id_ for at in near if at + 1 not in near for id_ in branch.flights(at + 1)}
+        for _ in ("requests", "responses"):
+            ended = flying - scope.end.state.flights.keys()
+            endings = {at for at in map(branch.ending_of, ended) if at and at in events}
+            flying = {flight.id for at in endings for flight in branch[at].flights}
+            near |= endings
+        return sorted(near)
+
+    def _silences(self) -> Iterator[EventMark]:
+        """Yield a gap wherever nothing is drawn for as long as an election timeout."""
+        end, branch = self.scope.end, self._branch
+        least_us = end.history.settings.election_timeout_us[0]
+        drawn = sorted({number for number, _ in self.diagram().spots})
+        for left, right in pairwise((*drawn, end.count)):
+            until_us = branch[right].time_us if right < end.count else end.time_us
+            if right - left > 1 and until_us - branch[left].time_us >= least_us:
+                gap = gap_mark(end, range(left + 1, right))
+                length = gap.notes[0]
+                yield attrs.evolve(gap, notes=(length._replace(text=SILENCE.format(length.text)),))
