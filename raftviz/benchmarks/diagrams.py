@@ -1,4 +1,4 @@
-"""Measure the diagrams of the stored stories, and *Why?* in a short and a long run."""
+"""Measure the diagrams of the stored stories, *Why?* in a short and a long run, and the panel *Diagram*."""
 
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -36,11 +36,15 @@ _STAGE_SIZE, _WINDOW_SIZE = (850, 615), (1366, 768)
 
 _REPETITIONS, _SEARCHED_EVENTS = 3, 500
 
+_FRAMES_PER_S = 60
+
 _ASKED = ChangeKind.COMMIT, ChangeKind.REFUSAL, ChangeKind.WIN, ChangeKind.ELECTION
 
 
 def measure(
-    changes: Sequence[str] = tuple(SUPPOSITIONS), lengths: Sequence[int] = (10_000, 100_000)
+    changes: Sequence[str] = tuple(SUPPOSITIONS),
+    lengths: Sequence[int] = (10_000, 100_000),
+    played_s: int = 30,
 ) -> Figures:
     """Return processor times in ms, for the stories of these changed rules and for runs of these lengths."""
     sizes = DiagramSizes(QtTypeface(application(screen=False).font().family()))
@@ -54,6 +58,7 @@ def measure(
         "story_ms": median(stories_ms),
         "slowest_story_ms": max(stories_ms),
         "why": [_measure_why(events) for events in lengths],
+        "playing_ratio": _playing_ratio(played_s),
     }
 
 
@@ -128,6 +133,39 @@ def _measure_why(events: int) -> Figures:
     }
 
 
+class _PlayingWindow:
+    """Plays the reference run at *Auto* speed, without waiting between its frames."""
+
+    def __init__(self) -> None:
+        self._now_s = self.used_ms = 0.0
+        self._controller = SessionController(Session.of_settings(REFERENCE), lambda: self._now_s)
+        self.window = MainWindow(self._controller)
+        self.window.resize(*_WINDOW_SIZE)
+        self.window.show()
+        self._controller.play()
+
+    def play_second(self) -> None:
+        for _ in range(_FRAMES_PER_S):
+            self._now_s += 1 / _FRAMES_PER_S
+            self._controller.tick()
+            QApplication.processEvents()
+
+
+def _playing_ratio(played_s: int) -> float:
+    """Return the cost of playing with *Diagram*, relative to a closed drawer. Two windows take turns."""
+    players = opened, closed = _PlayingWindow(), _PlayingWindow()
+    opened.window.context.show_panel(PanelId.DIAGRAM)
+    for player in players:
+        player.play_second()  # The first frames import modules.
+    for turn in range(played_s):
+        for player in players[:: 1 if turn % 2 else -1]:  # The first one fills shared caches.
+            player.used_ms += _time_ms(player.play_second)
+    for player in players:
+        player.window.close()
+        player.window.deleteLater()
+    return opened.used_ms / closed.used_ms
+
+
 def lines(figures: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
     yield (
@@ -139,3 +177,4 @@ def lines(figures: Figures) -> Iterator[str]:
             "a root {root_age_events:,} events ago, {slowest_answer_ms:.1f} ms at most; reading the events before the "
             "first answer takes {reading_ms:,.0f} ms"
         ).format_map(times)
+    yield f"playing with “Diagram” open: {figures['playing_ratio']:.2f} times the cost without it"

@@ -7,7 +7,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.branch_index import SLICE, Indexes
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
-from raftviz.core.session.waves import wave_at
+from raftviz.core.session.waves import only_saves, wave_at
 from raftviz.core.sim.history import History, Moment
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -30,6 +30,7 @@ class RecentDiagram(View):
         super().__init__()
         self._context, self._controller = context, context.controller
         self.diagram = MovesView(LIGHT)
+        self.diagram.uses_enter = True
         column_layout(self, self.diagram, margins=0)
         self.setFocusProxy(self.diagram)
         self._history: History | None = None
@@ -93,12 +94,13 @@ class RecentDiagram(View):
         return not (has_news or self.diagram.has_flying_message)
 
     def _step(self, end: Moment) -> tuple[int, ...]:
-        """Return the events that the headline tells."""
+        """Return the events that the headline tells. A disk write has the mark of its cause."""
         told = self._controller.subject_event
         if told is None or told >= end.count:
             return ()
         wave = wave_at(moment_after(end, told + 1), until=end.count)
-        return wave.numbers if wave else (told,)
+        numbers, branch = wave.numbers if wave else (told,), end.branch
+        return tuple(branch[at].cause if only_saves(branch[at]) else at for at in numbers)
 
     def _select(self, flight_id: int) -> None:
         self._controller.select_drawn_message(flight_id)

@@ -586,6 +586,7 @@ class SessionController(SessionSelector):
             if past.network.is_whiteboard:
                 self.pause()  # A playing move would end before the action.
             self.session.restore_cursor(Cursor(past.branch, past.count, past.time_us))
+            self.refresh()
         self._drawn_message = None  # A second click must not open a second branch.
         self.dispatch(offer.action, after=offer.after)
 

@@ -10,7 +10,7 @@ from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_text
 _NICE = (1, 2, 5)
 _NICE_S = (15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200)
 _CLOSEST_US_PER_PX = 0.5
-_FOLLOWED_AT = 0.7
+_FOLLOWED_AT = 0.85
 """While the chart scrolls, the time cursor stays here: 0 is the left edge, 1 the right edge."""
 
 
@@ -261,7 +261,7 @@ class VisibleTimeRange:
     def open_on(self, first_us: int, last_us: int, legible_us: int = _SHORTEST_FIT_US) -> None:
         """Show this period with margins, unless the user has chosen a range. Include a time cursor near it.
 
-        A short period is extended, but not beyond the length ``legible_us``.
+        A short period is extended, but not beyond the length ``legible_us``, nor far into the future.
         """
         if not self._untouched:
             return
@@ -270,6 +270,9 @@ class VisibleTimeRange:
         end_us = max(last_us + 0.1 * span_us, start_us + span_us)
         if self._now_us <= end_us + span_us / 2:
             end_us = max(end_us, self._now_us)
+        latest_us = self.head_us + 0.1 * span_us
+        if end_us > latest_us and last_us > first_us:
+            start_us, end_us = max(start_us - (end_us - latest_us), self.begins_us), latest_us
         self.scale, self._is_opened = self.scale.fitted(end_us, start_us), True
 
     def look_at(self, first_us: float, last_us: float) -> None:

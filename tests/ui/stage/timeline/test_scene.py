@@ -92,7 +92,7 @@ def test_moving_the_cursor_inside_the_view_does_not_scroll() -> None:
 
 
 def test_the_view_follows_a_cursor_that_leaves_to_the_right() -> None:
-    assert SCALE.keeping(500_000).x(500_000) == pytest.approx(0.7 * SCALE.width)
+    assert SCALE.keeping(500_000).x(500_000) == pytest.approx(0.85 * SCALE.width)
 
 
 def test_the_view_follows_a_cursor_that_leaves_to_the_left() -> None:
