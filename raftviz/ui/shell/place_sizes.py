@@ -29,6 +29,9 @@ _MOST_WIDTH = 0.4
 _DRAWER, _WHAT_IF, _LOWER_CARD = 0.33, 0.43, 0.4
 """The heights of the drawer, of *What if?*, and of the column's lower card, as fractions of the window."""
 
+_DIAGRAM, _MOST_DIAGRAM = 300, 0.43
+"""The height in pixels that five lanes need at normal text size, and its limit as a fraction of the window."""
+
 _LOW_HISTORY = 0.26
 """The height of *History* while *Selection* needs more room."""
 
@@ -54,6 +57,9 @@ class PlaceSizes:
         is_what_if = arrangement.places.get(arrangement.wide or "") is Place.WHAT_IF
         width, below_stage = self._column_width(), _WHAT_IF if is_what_if else _DRAWER
         below_top, reserved, margin = _LOWER_CARD, 0.0, GAP
+        if arrangement.wide == PanelId.DIAGRAM:
+            needed = _DIAGRAM * self.text_scale / window.height()
+            below_stage = min(max(_DRAWER, needed), _MOST_DIAGRAM)
         is_usual_column = arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]
         if is_usual_column and arrangement.is_selection_large:
             below_top = _LOW_HISTORY

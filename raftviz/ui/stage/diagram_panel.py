@@ -41,6 +41,7 @@ class RecentDiagram(View):
         self._reader.timeout.connect(self._follow)
         self._controller.hold_changed.connect(self._follow)
         self._controller.playback_changed.connect(self._follow)
+        self.diagram.event_chosen.connect(lambda: self._controller.select(None))
         self.diagram.message_chosen.connect(self._select)
 
     def set_theme(self, theme: Theme) -> None:

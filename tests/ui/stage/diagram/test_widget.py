@@ -245,11 +245,12 @@ def test_enter_on_an_arrow_chooses_its_message(view: DiagramView) -> None:
     assert chosen == [request.item.arrow.flight.id]
 
 
-def test_only_the_sign_of_a_request_chooses_a_message(view: DiagramView) -> None:
+def test_only_the_sign_of_a_request_chooses_its_response(view: DiagramView) -> None:
     chosen, arrow = [], first_request(view).item.arrow
     view.message_chosen.connect(chosen.append)
     marks = (target for target in view.targets if isinstance(target.item, PlacedMark))
     vote = next(target for target in marks if target.item.mark.spot == arrow.goal)
     for target in (vote, win(view)):
         click(view, target.box.at(0.5, 0.5))
-    assert chosen == [arrow.flight.id]
+    arrows = view.sheet.panels[0].places.diagram.arrows
+    assert chosen == [next(it.flight.id for it in arrows if it.start == arrow.goal)]

@@ -79,17 +79,15 @@ def target_at(targets: Sequence[DiagramTarget], x: float, y: float) -> DiagramTa
     return nearest if nearest and nearest.distance(x, y) <= _REACH_PX else None
 
 
-def flight_of(target: DiagramTarget, targets: Sequence[DiagramTarget]) -> int | None:
-    """Return the id of an arrow's flight, or of the request that leads to a sign."""
+def flight_of(target: DiagramTarget, sheet: DiagramSheet) -> int | None:
+    """Return the id of an arrow's flight. A sign stands for its response, which a comb only implies."""
     item = target.item
     if isinstance(item, PlacedArrow):
         return None if item.arrow.fate == "unsent" else item.arrow.flight.id
-    for other in targets:
-        if other.panel == target.panel and isinstance(other.item, PlacedArrow):
-            arrow = other.item.arrow
-            if arrow.goal == item.mark.spot and not arrow.is_response:
-                return arrow.flight.id
-    return None
+    arrows, spot = sheet.panels[target.panel].places.diagram.arrows, item.mark.spot
+    responses = [it for it in arrows if it.is_response and it.start == spot and it.fate != "unsent"]
+    requests = [it for it in arrows if not it.is_response and it.goal == spot]
+    return next((arrow.flight.id for arrow in (*responses, *requests)), None)
 
 
 def section_at(sheet: DiagramSheet, x: float, y: float) -> int:

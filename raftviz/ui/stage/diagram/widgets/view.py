@@ -67,7 +67,7 @@ class DiagramView(QWidget):
     event_chosen = Signal(int)
     """Emitted with the event of the mark or arrow on which the user has clicked or pressed Enter."""
 
-    message_chosen = Signal(int)
+    message_chosen = Signal("qlonglong")  # type: ignore[arg-type]  # ids can exceed 32 bits
     """Emitted after ``event_chosen`` with the id of a flight, for its arrow, its branch or its sign."""
 
     def __init__(self, theme: Theme, font_px: int = FONT_PX) -> None:
@@ -254,8 +254,8 @@ class DiagramView(QWidget):
             say_selected(self, target.key)
 
     def _choose(self, target: DiagramTarget | None) -> None:
-        if target and not target.is_gap:
-            flight = flight_of(target, self.targets)
+        if target and not target.is_gap and (sheet := self.sheet):
+            flight = flight_of(target, sheet)
             self.event_chosen.emit(explained_event(target.item, target.now))
             if flight is not None:
                 self.message_chosen.emit(flight)
