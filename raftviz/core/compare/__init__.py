@@ -1,6 +1,5 @@
-"""Compare two branches of a run, and explain why their events and states differ.
+"""Compare two branches of a run.
 
 ``event_equality`` decides whether two events are equivalent. ``event_differences`` finds all events
-that differ. ``state_differences`` compares the servers, the clients and the network at two moments.
-``root_cause`` finds out why an event differs.
+that differ. ``state_differences`` compares the servers and their logs at two moments.
 """

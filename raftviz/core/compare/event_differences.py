@@ -6,7 +6,7 @@ only if the branch is already simulated up to the time of the event.
 """
 
 from array import array
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from enum import IntFlag
 from itertools import islice, repeat
@@ -15,7 +15,6 @@ import attrs
 
 from raftviz.core.compare.event_equality import is_counterpart, is_equivalent
 from raftviz.core.sim.history import Branch, History, Record
-from raftviz.raft.addresses import Address
 
 _CHUNK = 4_096
 """The number of events to read at once from each branch."""
@@ -104,13 +103,6 @@ class Comparison:
         self._kinds = bytearray()
         self._lefts: array[int] = array("q")
         self._rights: array[int] = array("q")
-        # For each event of one branch, the number of the matching event in the other branch. If no
-        # event matches, the value is -1.
-        self._right_of: array[int] = array("q")
-        self._left_of: array[int] = array("q")
-        # The indexes of the differences that concern a server, a client or the network.
-        self._by_part: dict[Address, array[int]] = {}
-        self._sorted = 0
 
     def is_of(self, left: Branch, right: Branch) -> bool:
         """Return whether this object compares these two branches."""
@@ -183,11 +175,6 @@ class Comparison:
         kept = self.differences_before(self._left_at, self._right_at)
         for column in (self._kinds, self._lefts, self._rights):
             del column[kept:]
-        for indexes in self._by_part.values():
-            del indexes[bisect_left(indexes, kept) :]
-        self._sorted = min(self._sorted, kept)
-        del self._right_of[self._left_at - self.shared :]
-        del self._left_of[self._right_at - self.shared :]
 
     def _read_chunk(self, until_us: int, size: int) -> None:
         ends = ((self.left.branch, self._left_at), (self.right.branch, self._right_at))
@@ -233,10 +220,8 @@ class Comparison:
                 self._note(side)
 
     def _note_same(self, count: int) -> None:
-        left, right = self._left_at, self._right_at
-        self._right_of.extend(range(right, right + count))
-        self._left_of.extend(range(left, left + count))
-        self._left_at, self._right_at = left + count, right + count
+        self._left_at += count
+        self._right_at += count
 
     def _note(self, kind: Side, count: int = 1) -> None:
         """Store that the next ``count`` events are different in the two branches.
@@ -250,10 +235,8 @@ class Comparison:
         self._lefts.extend(lefts)
         self._rights.extend(rights)
         if kind & Side.LEFT:
-            self._right_of.extend(repeat(right if kind & Side.RIGHT else -1, count))
             self._left_at += count
         if kind & Side.RIGHT:
-            self._left_of.extend(repeat(left if kind & Side.LEFT else -1, count))
             self._right_at += count
 
     # Find differences
@@ -272,41 +255,6 @@ class Comparison:
             )
 
         return bisect_left(range(len(self)), x=True, key=is_after)
-
-    def of_event(self, side: Side, number: int) -> int | None:
-        """Return the index of the difference that contains this event, or None if there is none."""
-        # Example: event 7 differs, and the other branch has two additional events before it. Then
-        # three differences have the number 7, and the last of them belongs to event 7.
-        numbers = self._lefts if side is Side.LEFT else self._rights
-        index = bisect_right(numbers, number) - 1
-        if index < 0 or numbers[index] != number or not self._kinds[index] & side:
-            return None
-        return index
-
-    def partner(self, side: Side, number: int) -> int | None:
-        """Return the number of the matching event in the other branch. If there is none, return None."""
-        if number < self.shared:
-            return number
-        partners = self._right_of if side is Side.LEFT else self._left_of
-        at = number - self.shared
-        return partners[at] if at < len(partners) and partners[at] >= 0 else None
-
-    def changes_of(self, part: Address, before: int) -> Iterator[int]:
-        """Yield the earlier differences that affect a server, a client or the network, newest first.
-
-        ``part`` is the id of the server, the client or the network. Only differences with an index
-        below ``before`` are included.
-        """
-        self._sort_by_part()
-        indexes = self._by_part.get(part, ())
-        for at in range(bisect_left(indexes, before) - 1, -1, -1):
-            yield indexes[at]
-
-    def _sort_by_part(self) -> None:
-        for index in range(self._sorted, len(self)):
-            for part in {record.part for record in self.records(index) if record is not None}:
-                self._by_part.setdefault(part, array("q")).append(index)
-        self._sorted = len(self)
 
 
 def _same_run(a: Sequence[Record], b: Sequence[Record], i: int, j: int) -> int:

@@ -1,12 +1,10 @@
 """Measure how long a branch had no leader that could work."""
 
 from bisect import bisect_right
-from collections.abc import Iterable
 
 from raftviz.core.sim.history import Branch, History, Record, State
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
-from raftviz.core.sim.units import ms_text
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader
 
@@ -85,20 +83,3 @@ class LeaderlessTime:
             if bool(self._leaders.servers) == bool(len(self._changes) % 2):
                 self._changes.append(record.time_us)
         self._read = len(self.branch)
-
-
-def leaderless_text(times: Iterable[tuple[str, LeaderlessTime]], start_us: int, end_us: int) -> str:
-    """Say how long each named branch had no leader between two times: “170 ms in “main”, 0 ms in “test””."""
-    return ", ".join(
-        f"{_rounded(leaderless_time, start_us, end_us)} ms in “{title}”"
-        for title, leaderless_time in times
-    )
-
-
-def differ_visibly(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> bool:
-    """Return whether ``leaderless_text`` shows different numbers for these branches."""
-    return len({_rounded(leaderless_time, start_us, end_us) for leaderless_time in times}) > 1
-
-
-def _rounded(time: LeaderlessTime, start_us: int, end_us: int) -> str:
-    return ms_text(time.between(start_us, max(start_us, end_us)), 0)

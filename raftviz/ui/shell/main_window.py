@@ -178,10 +178,13 @@ class MainWindow(WindowParts):
         self.lessons.active.view.directed.connect(self._show_for_lesson)
         self.controller.branch_opened.connect(self.mode_hint.show_new_branch)
         self.controller.acted_while_paused.connect(self.mode_hint.show_paused)
+        self.play_bar.outcomes.clicked.connect(self.compare.show_outcomes)
         self.compare.opened.connect(self.mode_hint.hide)
         self.compare.opened.connect(self.layouts.follow)
         self.compare.opened.connect(
-            lambda: self.compare.prepared_view().set_plain(plain=self.layouts.is_focused)
+            lambda: self.compare.prepared_view().begin(
+                is_plain=self.layouts.is_focused, has_stages=self.class_plans.is_presenting
+            )
         )
         self.compare.closed.connect(self.layouts.follow)
         self.compare.closed.connect(self.canvas.setFocus)

@@ -55,6 +55,7 @@ class ModeHint(QObject):
         if not (self._is_guided() or self._window.context.get(CompareController).showing):
             self._window.statusBar().clearMessage()  # It says the same.
             self._set_hints(NEW_BRANCH)
+            self._window.play_bar.offer_outcomes()
 
     def show_paused(self) -> None:
         """Show how to continue the playback, after the other hints. Only the first call has an effect."""

@@ -81,9 +81,12 @@ def _is_theme(theme: str) -> Can:
 
 
 def _logs(context: AppContext) -> LogsView:
-    """Return the logs on the stage. In a comparison, return those of the selected branch."""
+    """Return the logs on the stage. In a comparison, show and return those of the selected branch."""
     view, beside = context.get(CompareController).view, context.controller.comparing.beside
-    return view.panes[beside.focus].logs if view and beside else context.get(Stage).logs
+    if view is None or beside is None:
+        return context.get(Stage).logs
+    view.show_stages()
+    return view.panes[beside.focus].logs
 
 
 def _show_about(context: AppContext) -> None:

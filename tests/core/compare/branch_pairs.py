@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.core.compare.event_differences import ComparedBranch, Comparison
+from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Record
@@ -177,3 +177,16 @@ def common_subsequence_length(a: Sequence[object], b: Sequence[object]) -> int:
             new.append(row[j] + 1 if x == y else max(row[j + 1], new[j]))
         row = new
     return row[-1]
+
+
+def paired_events(comparison: Comparison, *, only_equal: bool = True) -> list[tuple[int, int]]:
+    """Return the numbers of the left and the right events that a comparison has matched."""
+    differences = [comparison[index] for index in range(len(comparison))]
+
+    def matched(side: Side) -> list[int]:
+        kinds = (side, Side.BOTH) if only_equal else (side,)
+        unmatched = {it.at(side) for it in differences if it.kind in kinds}
+        end = comparison.branch_on(side).branch.count_at(comparison.read_us)
+        return [number for number in range(comparison.shared, end) if number not in unmatched]
+
+    return list(zip(matched(Side.LEFT), matched(Side.RIGHT), strict=True))

@@ -1,32 +1,24 @@
-"""Tests of the comparison of two branches: their point of divergence, differences and causes."""
+"""Tests of the comparison of two branches: their point of divergence and their differences."""
 
 import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
-from raftviz.core.compare.root_cause import CauseKind, cause, cause_chain, cause_of_field
 from raftviz.core.compare.state_differences import (
-    RULES,
-    StateField,
     differing_entries,
-    differing_fields,
-    parts_at,
-    value_of,
 )
-from raftviz.core.sim.events import Acted, Delivered, Lost, TimedOut
+from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesResponse
 from tests.core.compare.branch_pairs import (
     busy_world,
     common_subsequence_length,
     compare_with_actions,
     compare_worlds,
     content,
+    paired_events,
     random_branch_pair,
 )
 from tests.core.sim.worlds import a_world, do, led_by, run
@@ -39,16 +31,6 @@ def moments(comparison: Comparison, time_us: int) -> tuple[Moment, Moment]:
         for line in (comparison.left, comparison.right)
     )
     return left, right
-
-
-def indexes(comparison: Comparison, kind: type, part: Address, side: Side) -> list[int]:
-    """Return the differences with an event of this type, at this server or client, on this side."""
-    found = []
-    for index in range(len(comparison)):
-        record = comparison.records(index)[0 if side is Side.LEFT else 1]
-        if record is not None and isinstance(record.event, kind) and record.part == part:
-            found.append(index)
-    return found
 
 
 # Point of divergence
@@ -93,10 +75,6 @@ def test_clusters_with_different_seeds_diverge_at_the_first_event() -> None:
     comparison = compare_worlds(*worlds)
     assert comparison.settings_differ
     assert (comparison[0].left, comparison[0].right) == (0, 0)
-    assert all(
-        list(cause_chain(comparison, index))[-1][1].why is CauseKind.START
-        for index in range(len(comparison))
-    )
 
 
 def test_two_simulations_of_the_same_cluster_have_no_differences() -> None:
@@ -109,65 +87,7 @@ def test_two_simulations_of_the_same_cluster_have_no_differences() -> None:
     assert not len(comparison)
 
 
-# Causes
-
-
-def acknowledging(world: World) -> list[Flight]:
-    """Return the acknowledgements of entry 2 that are in flight."""
-    return [
-        flight
-        for flight in world.flights.values()
-        if isinstance(flight.message, AppendEntriesResponse) and flight.message.match_index == 2
-    ]
-
-
-def test_a_dropped_acknowledgement_is_the_cause_of_a_lower_commit_index() -> None:
-    world = led_by(1, servers=3)
-    do(world, "cut S1 -> S3", "request x=1")
-    while not acknowledging(world):
-        world.step()
-    _, comparison = compare_with_actions(world, "drop AppendEntriesResponse S2 -> S1", later_ms=25)
-    left, right = moments(comparison, world.time_us)
-    fields = {
-        (part, field.name): (value_of(a, field), value_of(b, field))
-        for part, a, b in parts_at(left, right)
-        for field in differing_fields(a, b)
-    }
-    assert fields[1, "commit_index"] == (2, 1)
-    link = cause_of_field(comparison, len(comparison), 1, StateField("commit_index"))
-    assert link.to is not None
-    path = list(cause_chain(comparison, link.to))
-    records = [comparison.records(index) for index, _ in path]
-    assert [why.why for _, why in path] == [CauseKind.FATE, CauseKind.ACT]
-    assert isinstance(records[0][0].event, Delivered)
-    assert isinstance(records[1][1].event, Acted)
-
-
-def test_the_cause_of_a_missing_message_is_the_missing_event_that_sends_it() -> None:
-    world = led_by(1)
-    _, comparison = compare_with_actions(world, "crash S1", later_ms=200)
-    index = indexes(comparison, Delivered, 3, Side.LEFT)[0]
-    link = cause(comparison, index)
-    assert link.why is CauseKind.SENT
-    assert link.to is not None
-    sender, _ = comparison.records(link.to)
-    assert sender is not None
-    assert isinstance(sender.event, TimedOut)
-    assert sender.part == 1
-    assert cause(comparison, link.to).field == StateField("status")
-
-
-def test_a_missing_heartbeat_is_the_cause_of_an_election() -> None:
-    world = led_by(1)
-    _, comparison = compare_with_actions(world, "crash S1", later_ms=600)
-    elections = [
-        index
-        for server in (2, 3, 4, 5)
-        for index in indexes(comparison, TimedOut, server, Side.RIGHT)
-    ]
-    link = cause(comparison, min(elections))
-    assert link.field == StateField("timer")
-    assert list(cause_chain(comparison, min(elections)))[-1][0] == 0
+# Differences
 
 
 def test_a_message_delivered_in_only_one_branch_is_a_single_difference() -> None:
@@ -187,29 +107,6 @@ def test_a_message_delivered_in_only_one_branch_is_a_single_difference() -> None
         assert left.event.flight.message == right.event.flight.message
 
 
-def test_the_action_that_sets_message_loss_is_the_cause_of_lost_messages() -> None:
-    world = led_by(1)
-    _, comparison = compare_with_actions(world, "loss 60%", later_ms=200)
-    lost = [
-        index
-        for index in range(len(comparison))
-        if (record := comparison.records(index)[1]) is not None and isinstance(record.event, Lost)
-    ]
-    assert lost
-    link = cause(comparison, lost[0])
-    assert link.why is CauseKind.LINK
-    assert link.to == 0
-    assert link.field == StateField("quality")
-
-
-def test_enabling_a_variant_is_the_cause_of_the_differences_after_it() -> None:
-    world = led_by(1)
-    do(world, "request x=1")
-    _, comparison = compare_with_actions(world, "variant-on ack_before_commit", later_ms=40)
-    link = cause(comparison, 1)
-    assert (link.to, link.field) == (0, RULES)
-
-
 def test_differing_log_entries_are_reported_by_index() -> None:
     world = led_by(1)
     other = World.at(world.history, world.branch, new_branch="other")
@@ -220,9 +117,6 @@ def test_differing_log_entries_are_reported_by_index() -> None:
     comparison = compare_worlds(world, other)
     pair = [moment.state.hosts[1].server.log for moment in moments(comparison, world.time_us)]
     assert list(differing_entries(pair[0], pair[1], 1, 9)) == [2]
-    link = cause_of_field(comparison, len(comparison), 3, StateField("entry", 2))
-    assert link.to is not None
-    assert list(cause_chain(comparison, link.to))[-1][1].why is CauseKind.ACT
 
 
 def test_an_entry_in_a_snapshot_equals_the_same_entry_in_the_log() -> None:
@@ -307,30 +201,17 @@ def _all(comparison: Comparison) -> list[tuple[int, int, int]]:
 @example(9897, 4, 3, 6).via("The leaders have different followers.")
 @example(9913, 3, 6, 4).via("The leaders have different responses for their leases.")
 @given(st.integers(0, 10_000), st.integers(0, 8), st.integers(0, 6), st.integers(0, 6))
-def test_random_branches_are_aligned_and_all_differences_have_causes(
-    seed: int, before: int, left: int, right: int
-) -> None:
+def test_random_branches_are_aligned(seed: int, before: int, left: int, right: int) -> None:
     world, other = random_branch_pair(seed, before, left, right)
     comparison = compare_worlds(world, other)
     assert _same(comparison) == _most(comparison, min(world.time_us, other.time_us))
-    for index in range(len(comparison)):
-        link = cause(comparison, index)
-        if link.to is None:
-            assert link.why is CauseKind.ACT, comparison.records(index)
-        else:
-            assert link.to < index
-            assert link.why is not CauseKind.STATE or link.field is not None
 
 
 def _same(comparison: Comparison) -> int:
     """Return the number of events that the comparison aligns, and check that they are equal."""
     left, right = comparison.left.branch, comparison.right.branch
     same = 0
-    for number in range(comparison.shared, len(left)):
-        there = comparison.partner(Side.LEFT, number)
-        if there is None or comparison.of_event(Side.LEFT, number) is not None:
-            continue
-        assert comparison.partner(Side.RIGHT, there) == number
+    for number, there in paired_events(comparison):
         assert content(left[number]) == content(right[there])
         same += 1
     return same

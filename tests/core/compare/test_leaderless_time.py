@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly
+from raftviz.core.compare.leaderless_time import LeaderlessTime
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
@@ -45,16 +45,3 @@ def test_a_running_leader_is_no_lost_time():
     start = session.moment.time_us
     session.advance_to(start + ms(100))
     assert lost_us(session, start, start + ms(100)) == 0
-
-
-@pytest.mark.parametrize(("later_us", "differs"), [(200, False), (ms(5), True)])
-def test_times_differ_visibly_only_if_their_rounded_numbers_differ(later_us, differs):
-    times = []
-    for delay_us in (0, later_us):
-        session, leader = session_with_leader()
-        start = session.moment.time_us
-        session.advance_to(start + delay_us)
-        session.dispatch(acts.Crash(leader))
-        session.advance_to(start + ms(30))
-        times.append(LeaderlessTime(session.history, session.branch))
-    assert differ_visibly(times, start, start + ms(30)) == differs

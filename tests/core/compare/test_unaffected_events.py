@@ -1,4 +1,4 @@
-"""Tests that an action changes only events that it can affect, and is the cause of all differences.
+"""Tests that an action changes only events that it can affect.
 
 An action can affect another server only through messages. The tests follow these messages to calculate
 when the action can first affect each server. Before this time, the events of a server must be the same
@@ -6,19 +6,17 @@ in both branches.
 """
 
 from collections.abc import Iterator
-from itertools import pairwise
 
 import pytest
 
-from raftviz.core.compare.event_differences import Comparison, Side
-from raftviz.core.compare.root_cause import CauseKind, cause_chain
+from raftviz.core.compare.event_differences import Comparison
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import NETWORK, Record
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import Address
-from tests.core.compare.branch_pairs import busy_world, compare_with_actions, content
+from tests.core.compare.branch_pairs import busy_world, compare_with_actions, content, paired_events
 from tests.core.sim.worlds import led_by
 
 SEEDS = [1, 2, 5, 8, 13]
@@ -106,26 +104,10 @@ def test_events_that_an_action_cannot_affect_are_the_same_in_both_branches(
 @pytest.mark.parametrize("act", ACTS)
 def test_events_without_a_reported_difference_have_equal_fields(act: str, world: World) -> None:
     _, comparison = compare_with_actions(world, ACTS[act], later_ms=400)
-    same = 0
-    for number in range(comparison.shared, len(comparison.left.branch)):
-        there = comparison.partner(Side.LEFT, number)
-        if comparison.of_event(Side.LEFT, number) is None and there is not None:
-            here = comparison.left.branch[number]
-            assert content(here) == content(comparison.right.branch[there])
-            same += 1
-    assert same > 10
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("act", ACTS)
-def test_the_action_is_the_first_cause_of_each_difference(act: str, world: World) -> None:
-    _, comparison = compare_with_actions(world, ACTS[act], later_ms=400)
-    assert len(comparison) > 1
-    for index in range(len(comparison)):
-        path = list(cause_chain(comparison, index))
-        assert path[-1][0] == 0
-        assert path[-1][1].why is CauseKind.ACT
-        assert all(later > earlier for (later, _), (earlier, _) in pairwise(path))
+    pairs = paired_events(comparison)
+    for here, there in pairs:
+        assert content(comparison.left.branch[here]) == content(comparison.right.branch[there])
+    assert len(pairs) > 10
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -3,7 +3,6 @@
 import attrs
 import pytest
 
-from raftviz.core.compare.state_differences import StateField
 from raftviz.core.explain.wordings.field_text import value_words
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.units import ms
@@ -21,6 +20,6 @@ QUALITY = LinkQuality((ms(5), ms(80)))
     ],
 )
 def test_different_link_qualities_have_different_texts(other: LinkQuality) -> None:
-    assert str(value_words(StateField("quality"), QUALITY, STANDARD_NAMING)) != str(
-        value_words(StateField("quality"), other, STANDARD_NAMING)
+    assert str(value_words("quality", QUALITY, STANDARD_NAMING)) != str(
+        value_words("quality", other, STANDARD_NAMING)
     )

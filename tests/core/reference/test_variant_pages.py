@@ -2,10 +2,8 @@
 
 import pytest
 
-from raftviz.core.compare.state_differences import StateField
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.wordings.bug_text import title_of
-from raftviz.core.explain.wordings.field_text import field_words, value_words, whose_words
 from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES as BOOK
 from raftviz.core.reference.variant_pages import (
@@ -21,7 +19,6 @@ from raftviz.core.session.selection import PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.library.catalog import all_lessons
@@ -144,16 +141,6 @@ def test_the_variant_badge_has_an_accessible_description() -> None:
     world = a_world(variants=("no_sessions",))
     assert title_of("no_sessions") in str(summary(moment(world)))
     assert [*rules_lines(moment(world))][1] == title_of("no_sessions")
-
-
-def test_a_comparison_shows_different_bugs_as_a_difference_of_all_servers() -> None:
-    field = StateField("variants")
-    assert whose_words(0, field, STANDARD_NAMING) == "all servers"
-    assert str(field_words(field, STANDARD_NAMING)) == "rules"
-    assert str(value_words(field, ("no_sessions", "no_log_check"), STANDARD_NAMING)) == (
-        f"the bugs “{title_of('no_sessions')}” and “{title_of('no_log_check')}”"
-    )
-    assert str(value_words(field, (), STANDARD_NAMING)) == "Raft's rules"
 
 
 def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:

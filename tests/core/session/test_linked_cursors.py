@@ -24,6 +24,7 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.tools.search.random.campaign import random_settings, unexpected_violations
 from raftviz.tools.search.random.random_user import RandomSource, random_act
+from tests.core.compare.branch_pairs import paired_events
 from tests.random_runs import runs
 
 
@@ -356,12 +357,8 @@ class RandomComparison(RuleBasedStateMachine):
         left, right = counts(self.beside)
         if int(self.beside.cursor(Side.LEFT).time_us) > comparison.read_us:
             return
-        for number in range(max(comparison.shared, left - 20), left):
-            there = comparison.partner(Side.LEFT, number)
-            assert there is None or there < right
-        for number in range(max(comparison.shared, right - 20), right):
-            there = comparison.partner(Side.RIGHT, number)
-            assert there is None or there < left
+        for here, there in paired_events(comparison, only_equal=False):
+            assert (here < left) == (there < right)
 
     @invariant()
     def nothing_is_violated(self) -> None:

@@ -168,6 +168,7 @@ def test_a_comparison_moves_both_cursors_between_two_events_and_leaves_the_logs(
     person.window.controller.comparing.start(session.history.branches[-1])
     view = person.window.compare.view
     assert view is not None
+    view.switch.click()
     panes = view.panes.values()
     person.window.controller.play()
     QApplication.processEvents()  # The page gets its size.

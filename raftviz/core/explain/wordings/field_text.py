@@ -1,26 +1,14 @@
-"""Short texts for the names and values of fields in the state of servers, clients and the network."""
+"""Short texts for the values of fields in the state of servers and the network."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.core.compare.state_differences import (
-    ENTRY,
-    OPTIONS,
-    RULES,
-    SETTINGS,
-    TIMERS,
-    StateField,
-)
-from raftviz.core.explain.wordings.bug_text import bug_words
-from raftviz.core.explain.wordings.event_text import entry_content, field_name, paper_spelling
-from raftviz.core.reference.option_texts import SWITCHES
-from raftviz.core.sim.clients.client import Operation
-from raftviz.core.sim.history import NETWORK
+from raftviz.core.explain.wordings.event_text import entry_content
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import LinkQuality
-from raftviz.core.sim.server_fields import CLIENT_FIELDS, NETWORK_FIELDS, SERVER_FIELDS, PartField
+from raftviz.core.sim.server_fields import NETWORK_FIELDS, SERVER_FIELDS
 from raftviz.core.sim.units import in_ms
-from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.sentences import Phrase, Text, say
 from raftviz.raft.server import PartialSnapshot, ReplicationWindow, Snapshot
@@ -30,64 +18,23 @@ from raftviz.system.plurals import counted
 NOTHING = "none"
 
 
-def part_words(part: Address, naming: Naming) -> str:
-    """Return the name of a server or client, or “the network”."""
-    return "the network" if part == NETWORK else naming.name(part)
-
-
-def whose_words(part: Address, field: StateField, naming: Naming) -> str:
-    """Return the name of the server or client that a field belongs to.
-
-    The options, the timers and the enabled bugs are stored with the network, but belong to the servers.
-    """
-    if field in SETTINGS:
-        return "all servers" if field in (RULES, OPTIONS, TIMERS) else "the servers"
-    return part_words(part, naming)
-
-
-def field_words(field: StateField, naming: Naming) -> Text:
-    """Return a field's name as users read it: ``matchIndex of S2``, ``entry 4``."""
-    if field.name == ENTRY:
-        return f"entry {field.of}"
-    row = _row(field)
-    words = row.label or row.name
-    return f"{paper_spelling(words)} of {naming.name(field.of)}" if field.of else field_name(words)
-
-
-def _row(field: StateField) -> PartField:
-    return (NETWORK_FIELDS | CLIENT_FIELDS | SERVER_FIELDS)[field.name]
-
-
-def value_words(field: StateField, value: object, naming: Naming) -> Text:
+def value_words(field: str, value: object, naming: Naming) -> Text:
     """Return the value of a field as a short text."""
-    if field == RULES and isinstance(value, tuple):
-        return bug_words(value)
     if value is None or value in ("", (), frozenset()):
         return NOTHING
-    if field == OPTIONS and isinstance(value, dict):
-        return ", ".join(map(_option_text, value.items())) or NOTHING
-    text = None if field.name == ENTRY else _row(field).text
+    text = (NETWORK_FIELDS | SERVER_FIELDS)[field].text
     if text is not None:
         return text(value, naming)
     if isinstance(value, int) and not isinstance(value, bool):
-        return f"{in_ms(value):g} ms" if field.name.endswith("_us") else str(value)
+        return f"{in_ms(value):g} ms" if field.endswith("_us") else str(value)
     return _words_by_type(value, naming)
 
 
 def _words_by_type(value: object, naming: Naming) -> Text:
-    if isinstance(value, frozenset | tuple | Entry | Operation):
+    if isinstance(value, frozenset | tuple | Entry):
         return _words_with_servers(value, naming)
     words = next((words for kind, words in _WORDS.items() if isinstance(value, kind)), None)
     return words(value) if words is not None else "another value"
-
-
-def _option_text(option: tuple[str, bool | int | str]) -> str:
-    """Return an option of the cluster as *Selection* shows it, such as “PreVote on”."""
-    key, value = option
-    title = next(
-        (switch.title for switch in SWITCHES if switch.value == key), key.replace("_", " ")
-    )
-    return f"{title} {'on' if value is True else value or 'off'}"
 
 
 def log_size(log: Log) -> str:
@@ -118,17 +65,13 @@ def _pairs(values: Mapping[str, str]) -> str:
     return " ".join(shown[:6]) + (" …" if len(shown) > 6 else "")
 
 
-def _words_with_servers(
-    value: frozenset[Any] | tuple[Any, ...] | Entry | Operation, naming: Naming
-) -> Text:
+def _words_with_servers(value: frozenset[Any] | tuple[Any, ...] | Entry, naming: Naming) -> Text:
     if isinstance(value, Entry):
         return say(
             "{entry_content}[ (<term> {term})]",
             entry_content=entry_content(value, naming),
             term=value.term,
         )
-    if isinstance(value, Operation):
-        return f"“{command_words(value.command.text)}” to {naming.name(value.asked)}"
     if isinstance(value, tuple):
         return _several_words(value, naming)
     return (

@@ -75,7 +75,6 @@ QFrame#switch { background: $surface; border: 1px solid $edge; border-radius: 9p
 #play-bar QToolButton[primary="true"]:focus { border-color: $text; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
-QFrame[step="true"][here="true"] { border-left: 3px solid $accent; }
 QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; padding: 1px 8px;
     font-weight: 600; }
 QLabel[tone="strong"] { font-weight: 600; }
@@ -88,8 +87,6 @@ QFrame#caption[plain="true"] { border-color: transparent; }
 QFrame#result-line { background: $window; border-radius: 8px; }
 QLabel[harm="true"] { color: $broken; }
 QFrame#caption:focus { border: 2px solid $accent; border-radius: 8px; }
-QFrame[step="true"] { background: transparent; border: 2px solid transparent; border-radius: 8px; }
-QFrame[step="true"]:focus { border-color: $accent; }
 QLabel[asks="true"]:hover, QLabel[asks="true"]:focus { color: $accent;
     text-decoration: underline; }
 QLabel { color: $text; background: transparent; }

@@ -1,5 +1,4 @@
-"""The comparison of two branches: their diagrams, their differences, and the causes of differences.
+"""The comparison of two branches, as two diagrams or as two stages.
 
-``controller`` opens and closes the comparison, ``page`` shows it, and
-``difference_summary`` computes the differences.
+``controller`` opens and closes the comparison, and ``page`` shows it.
 """

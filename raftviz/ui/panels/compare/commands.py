@@ -18,7 +18,7 @@ def _can_compare(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "compare", "Compare branches", "Branch", ("=",),
-        "Show the current branch and the most similar branch side by side. Choose this command "
+        "Show the current branch and the most similar branch as two diagrams. Choose this command "
         "again to close the comparison. To compare with another branch, click “Compare” beside it "
         "in History.",
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
@@ -46,11 +46,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(CompareController).go_to_divergence(), _comparing,
     ),
     WindowCommand(
-        "difference-cause", "Cause of the difference", "Branch", ("Alt+I",),
-        "Go from the displayed difference to the earlier difference that caused it.",
-        lambda c: c.get(CompareController).go_to_cause(), _comparing,
-    ),
-    WindowCommand(
         "turn-side", "Select the other side", "Branch", ("\\",),
         "Select the other branch of the comparison. Your actions change only the selected branch. "
         "You can also click a branch to select it.",
@@ -59,7 +54,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
-            "Show the left branch on the right, and the right branch on the left.",
+            "Exchange the places of the two compared branches.",
         lambda c: c.controller.comparing.swap(), _comparing,
         formerly=("Swap the sides", "Swap sides"),
     ),

@@ -1,4 +1,4 @@
-"""Opens and closes the comparison of two branches, and goes to differences and their causes."""
+"""Opens and closes the comparison of two branches, and goes to differences."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -6,8 +6,10 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QFileDialog, QStackedWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.branch_tree import nearest_branches
+from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
 from raftviz.files.scenario_files import UnreadableError, read_scenario
@@ -18,13 +20,15 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.widget import Stage
 
 if TYPE_CHECKING:
+    from raftviz.core.compare.event_differences import Side
     from raftviz.ui.panels.compare.page import CompareView
     from raftviz.ui.panels.compare.pane import Pane
 
 # The page is imported inside functions, so that the window opens faster.
 # ruff: noqa: PLC0415
 
-FIRST_CAUSE = "No earlier difference caused this difference."
+_OUTCOME_TIMEOUTS = 3
+"""After this number of the longest election timeouts, a cluster has usually recovered from an action."""
 
 
 class CompareController(QObject):
@@ -83,6 +87,20 @@ class CompareController(QObject):
                 "There is only one branch. In a simulation, press N to create another branch."
             )
 
+    def show_outcomes(self) -> None:
+        """Compare the current branch with the most similar one, at a time when its action has had its effect."""
+        self.toggle()
+        beside, session = self._comparing.beside, self._controller.session
+        if beside is None:
+            return
+        if session.is_on_whiteboard:
+            until_us = beside.other.end_of(beside.other.branch)
+        else:
+            timeout_us = session.history.settings.election_timeout_us[1]
+            until_us = session.branch.forked_us + _OUTCOME_TIMEOUTS * timeout_us
+        if until_us > session.time_us:
+            self._controller.travel(lambda: session.advance_to(until_us))
+
     def compare_with(self, branch: Branch) -> None:
         """Compare the current branch with another branch of the same session."""
         self._comparing.start(branch)
@@ -113,8 +131,8 @@ class CompareController(QObject):
             return
         was_closed = not self._is_open
         view = self._opened()
-        self._show_playback()
         view.show_sides(beside)
+        self._show_playback()
         if was_closed:
             view.take_focus()
 
@@ -145,7 +163,7 @@ class CompareController(QObject):
         view = CompareView(self._context.actions)
         self._pages.addWidget(view)
         view.focus_wanted.connect(self._comparing.look_from)
-        view.step_wanted.connect(self._move_to)
+        view.why_wanted.connect(self._explain)
         for pane in view.panes.values():
             self._connect_views(pane)
             pane.stage.rests_slowly = self._context.get(Stage).rests_slowly
@@ -154,13 +172,11 @@ class CompareController(QObject):
         view.set_theme(self._theme)
         return view
 
-    # Go to a difference
+    def _explain(self, side: "Side", number: int) -> None:
+        self._comparing.look_from(side)
+        self._context.show_in_panel(PanelId.WHY, PickedEvent(number))
 
-    def go_to(self, index: int) -> None:
-        """Show both branches at the time of a difference, and show the causes of this difference."""
-        if self.view is not None:
-            self.view.explain(index)
-            self._move_to(index)
+    # Go to a difference
 
     def go_further(self, *, back: bool = False) -> None:
         """Go to the next difference. If ``back`` is True, go to the previous difference."""
@@ -177,7 +193,7 @@ class CompareController(QObject):
                 f"No difference was found in the next {MAX_EVENTS_A_TICK:,} events."
             )
 
-    def _move_to(self, index: int) -> None:
+    def go_to(self, index: int) -> None:
         """Show both branches at the time of the difference with this index."""
         beside = self._comparing.beside
         if beside is not None:
@@ -188,20 +204,6 @@ class CompareController(QObject):
         beside = self._comparing.beside
         if beside is not None and (len(beside.comparison) or beside.next_difference() is not None):
             self.go_to(0)
-
-    def go_to_cause(self) -> None:
-        """Go to the cause of the displayed difference. This cause is an earlier difference."""
-        beside = self._comparing.beside
-        if beside is None or self.view is None:
-            return
-        here = beside.passed_differences - 1
-        if self.view.chain.is_empty and here >= 0:
-            self.view.explain(here)
-        index = self.view.chain.after(here)
-        if index is not None:
-            self._move_to(index)
-        else:
-            self._controller.show_status(FIRST_CAUSE)
 
     def turn(self) -> None:
         """Select the other branch of the comparison. The user's actions then change that branch."""
@@ -228,12 +230,15 @@ class CompareController(QObject):
     def _show_playback(self) -> None:
         for pane in self.view.panes.values() if self.view is not None else ():
             pane.stage.set_playing(playing=self._controller.session.playback.playing)
+        self._read_on()
 
     def show_selection(self) -> None:
         """Mark the selected server, message or log entry in both branches."""
         beside = self._comparing.beside
         if beside is not None and self.view is not None:
             self.view.show_selection(beside, self._controller.selected)
+            if self._controller.selected is not None:  # Only a stage has the selection's buttons.
+                self.view.show_stages()
 
     def _read_on(self) -> None:
         beside = self._comparing.beside

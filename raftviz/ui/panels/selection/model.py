@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.compare.state_differences import StateField
 from raftviz.core.explain.findings.committed_entries import committer, entry_of, is_shown
 from raftviz.core.explain.findings.receipts import is_rejected
 from raftviz.core.explain.findings.unsound_commits import unsound_committer
@@ -358,7 +357,7 @@ def _field_words(message: Message, field: str, naming: Naming) -> Text:
 def _inspect_link(moment: Moment, source: int, target: int) -> Inspection:
     network, rows = moment.state.network, []
     for a, b in ((source, target), (target, source)):
-        state = value_words(StateField("quality"), network.quality_of(a, b), moment.naming)
+        state = value_words("quality", network.quality_of(a, b), moment.naming)
         if "quality" in network.unknown and (a, b) not in network.links:
             state = "latency unknown"
         rows.append(
@@ -478,7 +477,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     yield _row(host, "durable", _disk_words(host), "on disk")
     for field in SERVER_FIELDS.values():
         if field.shown and (value := field.value_in(host)):
-            yield field_row(host, field, value_words(StateField(field.name), value, moment.naming))
+            yield field_row(host, field, value_words(field.name, value, moment.naming))
     if not is_crashed:
         yield _values_row(host)
 

@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QFrame, QSizePolicy, QToolButton, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -50,6 +51,12 @@ class PlayBar(QFrame):
         play.setProperty("primary", "true")
         play.setFixedSize(_PLAY_SIZE)
         self.slider = TimeSlider(context.controller)
+        self.outcomes = tool_button(
+            "Compare outcomes", tip="Show what happens with your action and without it."
+        )
+        self.outcomes.setProperty("tool", "true")
+        self.outcomes.hide()
+        self._new_branch: Branch | None = None
         self.time = state_buttons.TimeButton(actions[id_] for id_ in _TIME_MENU)
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
@@ -66,7 +73,7 @@ class PlayBar(QFrame):
         """The buttons that a step of a lesson has added, by the ids of their commands."""
         self._tool_row = row_layout(None, spacing=_SPACING)
         state = self.time, self.present, self.speed, self.drawer
-        parts = back, play, step, (self.slider, 1), *state, self._tool_row
+        parts = back, play, step, (self.slider, 1), self.outcomes, *state, self._tool_row
         row_layout(self, *parts, margins=(_SIDE, 3, _SIDE, 3), spacing=_SPACING)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._icons_of: tuple[object, ...] = ()
@@ -85,9 +92,17 @@ class PlayBar(QFrame):
     def show_session(self, session: Session) -> None:
         """Show the current time and event. For a real cluster, also show how old the displayed state is."""
         self.time.show_session(session)
+        if session.branch is not self._new_branch or self._context.controller.comparing.beside:
+            self._new_branch = None
+            self.outcomes.hide()
         self.present.show_session(session)
         if self.time.isHidden() != _hides_time(session):
             self._fit()
+
+    def offer_outcomes(self) -> None:
+        """Offer a comparison with the old branch, until the user compares or leaves the current one."""
+        self._new_branch = self._context.controller.session.branch
+        self.outcomes.show()
 
     def show_time(self, session: Session) -> None:
         """Show the current time, while no event happens."""
@@ -112,8 +127,7 @@ class PlayBar(QFrame):
     def _fit(self) -> None:
         """If the slider would become too short, omit the speed, the drawer's button and then the time."""
         needed = [*self.buttons.values(), *self.tools.values()]
-        if not self.present.isHidden():
-            needed.append(self.present)
+        needed += (button for button in (self.present, self.outcomes) if not button.isHidden())
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
         optional: list[QToolButton] = [self.drawer, self.speed]

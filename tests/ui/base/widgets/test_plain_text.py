@@ -281,10 +281,9 @@ def test_no_context_menu_interprets_text_as_html(person: Person) -> None:
 def test_no_comparison_interprets_text_as_html(person: Person) -> None:
     first = person.session.history.visible[0]
     person.window.compare.compare_with(first)
-    person.press("Ctrl+Shift+I")  # The sentence about a difference names both branches.
-    steps = ("label in CauseCard",) * 3
-    panes = ("label in Pane", "tooltip in Pane", *("label in CompareView",) * 2)
-    assert_plain(*ALWAYS, *steps, *panes)
+    person.press("Ctrl+Shift+I")
+    person.window.compare.view.switch.click()
+    assert_plain(*ALWAYS, "label in Pane", "tooltip in Pane")
 
 
 @pytest.mark.long

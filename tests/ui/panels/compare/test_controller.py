@@ -1,16 +1,13 @@
 """Comparing two branches in the window, with the keyboard only and with the mouse only."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QTreeWidgetItem
-from pytestqt.qtbot import QtBot
+from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.compare.event_differences import Side
-from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.edits import edit_branch_label
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
@@ -25,11 +22,7 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.raft.log import Entry
 from raftviz.ui.base.theme.theme import DARK
-from raftviz.ui.panels.compare.cause_cards import MOST_CARDS, ChainView
-from raftviz.ui.panels.compare.controller import FIRST_CAUSE
-from raftviz.ui.panels.compare.difference_summary import COMMITS, IDENTICAL, LEADERS
-from raftviz.ui.panels.compare.difference_text import SETTINGS_DIFFER, CauseStep
-from raftviz.ui.panels.compare.page import CompareView
+from raftviz.ui.panels.compare.page import IDENTICAL, CompareView
 from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import SUBJECT
@@ -64,6 +57,8 @@ def beside(person: Person) -> LinkedCursors:
 
 
 def pane(person: Person, kind: Side) -> Pane:
+    view_of(person).show_stages()
+    QApplication.processEvents()
     return view_of(person).panes[kind]
 
 
@@ -85,15 +80,6 @@ def time_us(person: Person) -> int:
     return now
 
 
-def row_of(person: Person, group: str) -> QTreeWidgetItem:
-    """Return the first difference of a group in the list."""
-    shown = view_of(person).differences
-    (title,) = shown.findItems(group, Qt.MatchFlag.MatchExactly)
-    row = title.child(0)
-    assert row is not None
-    return row
-
-
 def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch]:
     """Create a branch without actions, and one in which the leader crashes."""
     session = person.session
@@ -109,7 +95,9 @@ def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch
 
 class TestKeyboard:
     @pytest.mark.long
-    def test_a_missing_commit_is_traced_back_to_the_dropped_response(self, person: Person) -> None:
+    def test_the_differences_lead_from_a_dropped_response_to_the_missing_commit(
+        self, person: Person
+    ) -> None:
         doomed = request_with_one_follower(person)
         go_on_and_rewind(person)
         old = person.session.branch
@@ -128,7 +116,7 @@ class TestKeyboard:
         seen = []
         for key in ("Ctrl+Shift+I", "I", "I"):
             person.press(key)
-            left, right = beside(person).comparison.records(view_of(person).chain.cards[0].index)
+            left, right = beside(person).comparison.records(beside(person).passed_differences - 1)
             record = left or right
             assert record is not None
             seen.append((type(record.event), record.part))
@@ -139,46 +127,6 @@ class TestKeyboard:
             for kind in BOTH_SIDES
         ]
         assert commits[0] < commits[1]
-        # Go from the missing event back to the drop.
-        view_of(person).back.click()
-        shown = view_of(person).differences
-        shown.setCurrentItem(row_of(person, COMMITS))
-        QTest.keyClick(shown, Qt.Key.Key_Return)
-        cards = [card for card in view_of(person).chain.cards if card.isVisible()]
-        assert len(cards) == 2
-        assert cards[1].index == 0  # the drop, which is the first difference
-        cards[1].go.setFocus()
-        QTest.keyClick(cards[1].go, Qt.Key.Key_Return)
-        assert time_us(person) == beside(person).comparison.time_us(0)
-
-    @pytest.mark.slow
-    def test_one_key_follows_the_causes_to_the_first_difference(self, person: Person) -> None:
-        _, new = two_futures(person)
-        person.window.compare.compare_with(new)
-        person.press("Ctrl+Shift+I")
-        for _ in range(12):
-            person.press("I")
-        chain = view_of(person).chain
-        way = [card.index for card in chain.cards if card.isVisibleTo(chain)]
-        assert way[-1] == 0
-        gone = [beside(person).passed_differences - 1]
-        for _ in way[1:]:
-            person.press("Alt+I")
-            gone.append(beside(person).passed_differences - 1)
-            (here,) = [card.index for card in chain.cards if card.property("here")]
-            assert here == gone[-1]
-        assert gone == way
-        person.press("Alt+I")
-        assert person.status == FIRST_CAUSE
-
-    @pytest.mark.slow
-    def test_the_cause_is_found_without_showing_the_chain_first(self, person: Person) -> None:
-        _, new = two_futures(person)
-        person.window.compare.compare_with(new)
-        person.window.controller.seek(ms(780))
-        before = beside(person).passed_differences
-        person.press("Alt+I")
-        assert 0 < beside(person).passed_differences < before
 
     @pytest.mark.slow
     def test_keys_go_to_the_next_and_the_previous_difference(self, person: Person) -> None:
@@ -257,6 +205,7 @@ class TestKeyboard:
     def test_tab_moves_the_focus_between_both_sides(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
+        view_of(person).switch.click()
         seen = set()
         for _ in range(40):
             widget = QApplication.focusWidget()
@@ -287,23 +236,6 @@ class TestMouse:
         QApplication.processEvents()
         click_row(person, row_with(person, "or: "), "link")
         assert branches(person) == [old, new]
-
-    @pytest.mark.slow
-    def test_the_causes_replace_the_list_until_back_is_clicked(self, person: Person) -> None:
-        _, new = two_futures(person)
-        person.window.compare.compare_with(new)
-        person.window.controller.seek(ms(780))
-        QApplication.processEvents()  # let Qt lay out the page
-        view = view_of(person)
-        place = view.differences.visualItemRect(row_of(person, LEADERS)).center()
-        QTest.mouseClick(view.differences.viewport(), Qt.MouseButton.LeftButton, pos=place)
-        assert not view.differences.isVisible()
-        assert "crash" in view.chain.cards[0].words
-        QTest.mouseClick(view.chain.cards[0].go, Qt.MouseButton.LeftButton)
-        assert beside(person).passed_differences == 1
-        QTest.mouseClick(view.back, Qt.MouseButton.LeftButton)
-        assert view.differences.isVisible()
-        assert not view.chain.isVisible()
 
     @pytest.mark.slow
     def test_buttons_go_through_the_differences_and_close_the_comparison(
@@ -401,26 +333,7 @@ class TestDisplay:
             opened_pane = pane(person, kind)
             assert not opened_pane.canvas.picture.subjects
             assert not outlined_tiles(opened_pane)
-        assert view_of(person).summary.text() == IDENTICAL
-        assert view_of(person).differences.topLevelItemCount() == 0
-
-    def test_the_page_names_the_action_that_made_the_branches_diverge(self, person: Person) -> None:
-        _, new = two_futures(person)
-        person.window.compare.compare_with(new)
-        text = view_of(person).divergence.text()
-        assert text.startswith("The branches diverge at 400.00 ms. Only in “2 · S1 crashes”: crash")
-
-    @pytest.mark.slow
-    def test_the_page_names_the_first_action_of_both_branches(self, person: Person) -> None:
-        _, crashed = two_futures(person)
-        controller = person.window.controller
-        controller.seek(ms(400))
-        controller.dispatch(acts.Pause(2))
-        person.window.compare.compare_with(crashed)
-        person.press("Alt+Shift+Right")
-        text = view_of(person).divergence.text()
-        assert "crash" in text
-        assert act_to_text(acts.Pause(2)) in text
+        assert view_of(person).hint.accessibleName() == IDENTICAL
 
     @pytest.mark.slow
     def test_a_branch_without_actions_is_identical(self, person: Person) -> None:
@@ -429,7 +342,7 @@ class TestDisplay:
         old = person.session.branch
         person.press("N")
         person.window.compare.compare_with(old)
-        assert view_of(person).summary.text() == IDENTICAL
+        assert view_of(person).hint.accessibleName() == IDENTICAL
         person.press("I")
         assert f"{MAX_EVENTS_A_TICK:,}" in person.status
 
@@ -453,59 +366,13 @@ class TestDisplay:
         assert person.window.size().toTuple() == (1024, 720)
 
 
-class TestLongChains:
-    @pytest.fixture
-    def read(self) -> list[CauseStep]:
-        return []
-
-    @pytest.fixture
-    def chain(self, qtbot: QtBot, read: list[CauseStep]) -> ChainView:
-        """Create a view of a chain with 300 steps, and record which steps are read."""
-
-        def steps() -> Iterator[CauseStep]:
-            for index in range(299, -1, -1):
-                read.append(CauseStep(index, 0, "", f"Event {index}", "", (), ""))
-                yield read[-1]
-
-        view = ChainView()
-        qtbot.addWidget(view)
-        view.show_steps("", steps())
-        return view
-
-    def shown(self, chain: ChainView) -> list[int]:
-        return [card.index for card in chain.cards if card.isVisibleTo(chain)]
-
-    def test_only_the_first_page_of_a_chain_is_read(
-        self, chain: ChainView, read: list[CauseStep]
-    ) -> None:
-        assert len(chain.cards) == MOST_CARDS
-        assert len(read) == MOST_CARDS + 1
-
-    def test_buttons_change_the_page(self, chain: ChainView) -> None:
-        first = self.shown(chain)
-        assert chain.previous.isHidden()
-        chain.next.click()
-        assert self.shown(chain) == [index - MOST_CARDS for index in first]
-        chain.previous.click()
-        assert self.shown(chain) == first
-
-    def test_marking_a_cause_scrolls_the_chain_to_it(self, chain: ChainView) -> None:
-        index: int | None = 299
-        while index is not None:
-            chain.mark(index)
-            assert index in self.shown(chain)
-            index = chain.after(index)
-        assert self.shown(chain)[-1] == 0
-        assert chain.next.isHidden()
-
-
 class TestTwoSessions:
     @pytest.mark.slow
     def test_a_session_from_a_file_diverges_at_the_first_event(self, person: Person) -> None:
         two_futures(person)
         home = person.session
         person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
-        assert view_of(person).divergence.text().startswith(SETTINGS_DIFFER)
+        assert "servers 3" in view_of(person).scopes()[0].text
         time_us(person)
         person.press("\\")
         guest = person.session
@@ -575,6 +442,7 @@ def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: P
     edit_branch_label(person.session, person.session.branch, BranchLabel(name, "", 1))
     person.press("N")
     person.press("=")
+    view_of(person).switch.click()
     QApplication.processEvents()
     pane = next(p for p in view_of(person).panes.values() if p._name.accessibleName() == name)
     assert pane._name.text() == name
@@ -584,17 +452,3 @@ def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: P
     person.window.resize(1600, 800)
     QApplication.processEvents()
     assert pane._name.text() == name
-
-
-@pytest.mark.slow
-def test_the_causes_of_a_difference_get_the_whole_room_of_the_list(person: Person) -> None:
-    _, new = two_futures(person)
-    person.window.compare.compare_with(new)
-    view = view_of(person)
-    assert not view.back.isVisible()
-    person.press("Ctrl+Shift+I")
-    person.press("I")
-    assert view.back.isVisible()
-    assert view.chain.parentWidget() is view.differences.parentWidget()
-    view.back.click()
-    assert not view.back.isVisible()

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.compare.event_differences import Side
@@ -58,7 +59,9 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_shipped(person, name)
+    view_of(person).switch.click()
     person.window.resize(1280, 720)
+    QApplication.processEvents()
     for kind, pane in view_of(person).panes.items():
         side = beside(person).cursor(kind)
         assert pane.note.text() == side.narration.latest_note(side.moment).mark.note
@@ -145,6 +148,5 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
 @pytest.mark.slow
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_shipped(person, "returning-server")
-    text = view_of(person).divergence.text()
-    assert "PreVote on" in text
-    assert f"Only in “{names(person)[0]}”" not in text
+    person.window.controller.seek(1_560_000)
+    assert ["Only here" in scope.text for scope in view_of(person).scopes()] == [False, True]

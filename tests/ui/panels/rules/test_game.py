@@ -5,7 +5,6 @@ import pytest
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.sim.actions import types as acts
 from raftviz.tools.search.verdict import level
-from raftviz.ui.panels.compare.difference_summary import Sides, difference_groups
 from raftviz.ui.panels.rules.game import RuleGame
 from tests.core.sim.whiteboards import board
 from tests.tools.search.verdict.levels import unsafe
@@ -87,14 +86,10 @@ def test_closing_beside_raft_returns_to_the_page(person):
 
 def test_the_heading_beside_raft_names_the_rule_once(person):
     RuleGame(person.window.context).beside_raft(unsafe().basic)
-    (difference,) = difference_groups(*sides(person))["Network"]
-    assert difference.sentence(Sides("a", "b")).endswith("”, and the right side with Raft's rules")
-
-
-def sides(person):
-    beside = person.window.controller.comparing.beside
     person.window.controller.step()
-    return (beside.cursor(side).moment for side in (Side.LEFT, Side.RIGHT))
+    own, raft = person.window.compare.view.scopes()
+    assert own.title != raft.title
+    assert own.title not in own.text
 
 
 def test_another_bug_does_not_count_until_it_is_undone(person, game):
@@ -131,7 +126,6 @@ def test_beside_raft_a_step_is_one_move_on_both_sides(person):
         person.window.controller.step()
     person.window.controller.step_back()
     assert notes(person) == ["Move 2 of 7: Ann books at S1."] * 2
-    assert person.window.compare.view.summary.text().endswith("their results are the same.")
 
 
 @pytest.mark.long

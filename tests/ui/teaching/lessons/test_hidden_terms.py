@@ -6,15 +6,12 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.session.selection import PickedEntry, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Restart
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.units import ms
-from raftviz.raft.sentences import say
 from raftviz.tools.futures.question import FollowedEntry
-from raftviz.ui.panels.compare.difference_summary import difference_groups
 from raftviz.ui.stage.ring.request_text import target_note
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.tools.futures.moments import summary_of
@@ -121,30 +118,7 @@ def compared(shared_window):
 
 
 @pytest.mark.slow
-def test_the_causes_of_a_difference_name_no_term(compared):
-    view, texts = compared.compare.view, []
-    for index in range(len(compared.controller.comparing.beside.comparison)):
-        view.explain(index)
-        texts += (card.words for card in view.chain.cards)
-    assert len(texts) > len(view.chain.cards)
-    assert not [text for text in texts if "term" in text.lower()]
-
-
-@pytest.mark.slow
-def test_the_list_of_differences_names_no_term(compared):
-    beside = compared.controller.comparing.beside
-    groups = difference_groups(*(beside.cursor(kind).moment for kind in BOTH_SIDES))
-    assert groups
-    assert not terms_in(*(f"{row.left} {row.right}" for rows in groups.values() for row in rows))
-
-
-@pytest.mark.slow
-def test_the_sentence_about_the_first_difference_names_no_term(compared, monkeypatch):
-    monkeypatch.setattr(
-        "raftviz.ui.panels.compare.page.divergence_text",
-        lambda *_: say("S2 received a vote[ (<term> 2)]"),
-    )
-    view = compared.compare.view
-    view.show_differences(compared.controller.comparing.beside)
-    assert "S2 received a vote" in view.divergence.text()
-    assert not terms_in(view.divergence.text())
+def test_the_outcomes_of_a_comparison_name_no_term(compared):
+    texts = [scope.text for scope in compared.compare.view.scopes()]
+    assert all("leader" in text for text in texts)
+    assert not terms_in(*texts)

@@ -4,7 +4,6 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.compare.event_differences import Side
@@ -16,7 +15,6 @@ from raftviz.teaching.write_raft.exercises import VIOLATES
 from raftviz.teaching.write_raft.starting_code import starting_file
 from raftviz.tools.search.counterexample_session import CORRECT, OWN
 from raftviz.ui.base.files.controller import nothing
-from raftviz.ui.panels.compare.difference_text import DIFFERENT_RULES
 from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.teaching.write_raft.controller import LabController
 from tests.ui.extras.check.recorded_result import second_vote
@@ -99,14 +97,6 @@ def test_a_comparison_explains_the_violation_before_and_after_it(person: Person)
         assert "S2" in label.text()
         person.window.command_actions["next-difference"].trigger()
     assert person.session.violations
-
-
-@pytest.mark.slow
-def test_a_comparison_names_the_rule_as_the_first_cause(person: Person) -> None:
-    lab(person).watch_result(second_vote())
-    person.window.command_actions["first-difference"].trigger()
-    texts = [label.text() for label in compare_view(person).chain.findChildren(QLabel)]
-    assert DIFFERENT_RULES in texts
 
 
 @pytest.mark.long

@@ -66,13 +66,23 @@ class FrameDrawing(PanelDrawing):
     @property
     def _focus_x(self) -> float | None:
         """Where the line at the focus stands in both diagrams, or None if it is not drawn."""
-        focus = self._scope.focus
+        focus, fork = self._scope.focus, self._scope.fork
+        if fork is not None and not self.now.secrecy.hides_marks:
+            return self._fork_x(fork)
         if focus is None or focus >= self.now.count or self.now.secrecy.hides_marks:
             return None
         return min(
             (panel.places.xs[focus] for panel in self._sheet.panels if focus in panel.places.xs),
             default=None,
         )
+
+    def _fork_x(self, fork: int) -> float | None:
+        """Return the place before the first drawn event that two branches do not share."""
+        places = [panel.places for panel in self._sheet.panels]
+        if any(it.diagram.is_cut or it.diagram.scope.first > fork for it in places):
+            return None
+        later = (x for it in places for number, x in it.xs.items() if number >= fork)
+        return min((x - 1.1 * self._font for x in later), default=None)
 
     def _columns(self) -> dict[int, tuple[float, float]]:
         """Return where the past and each visible sentence begin and end."""
@@ -116,10 +126,9 @@ class FrameDrawing(PanelDrawing):
 
     def _focus(self, x: float) -> Drawing:
         scope, theme, font, area = self._scope, self._theme, self._font, self._area
-        assert scope.focus is not None
         xs, bottom = dict(self._past), area.y + area.h
         yield Figure(segment((x, area.y - 2), (x, bottom)), Stroke(theme.accent, 1.3, (3, 2.5)))
-        if scope.awaited is not None and scope.awaited in xs:
+        if scope.focus is not None and scope.awaited is not None and scope.awaited in xs:
             branch, end, y = self.now.branch, xs[scope.awaited], bottom + 0.6 * font
             waited_us = branch[scope.awaited].time_us - branch[scope.focus].time_us
             words = scope.delay_words or duration_words(waited_us)

@@ -40,6 +40,8 @@ class DiagramScope:
     focus: int | None = None
     """The event that matters most, such as a decision. A line with the ``focus_words`` marks it."""
     focus_words: str = ""
+    fork: int | None = None
+    """The number of events that two compared branches share. The line then stands after them."""
     awaited: int | None = None
     """If a delay is the point, the delayed event. A bracket gives its time since the ``focus``."""
     delay_words: str = ""

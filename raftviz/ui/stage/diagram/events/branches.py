@@ -1,0 +1,46 @@
+"""Prepare two branches for two diagrams. Unlike two endings, they need not part in one decision."""
+
+import attrs
+
+from raftviz.core.changes.change import ChangeKind as Kind
+from raftviz.core.changes.detection import kinds_of
+from raftviz.core.sim.history import Moment
+from raftviz.ui.stage.diagram.events.comparison import broadcast_of
+from raftviz.ui.stage.diagram.events.scope import DiagramScope
+
+SAME_UNTIL_HERE = "same until here"
+
+_MOST_EVENTS = 20_000
+"""The diagrams read at most this number of last events, so that a long run does not block the window."""
+
+_BEGINNINGS = {Kind.ELECTION, Kind.APPEND}
+
+
+def forked(upper: DiagramScope, lower: DiagramScope, fork: int) -> list[DiagramScope]:
+    """Return both scopes from just before the end of their first ``fork`` events, which are alike."""
+    ends = upper.end, lower.end
+    past = min(_last_beginning(end, fork) for end in ends)
+    cut_us = max(
+        (end.branch.time_at(end.count - _MOST_EVENTS) for end in ends if end.count > _MOST_EVENTS),
+        default=-1,
+    )
+
+    def prepared(scope: DiagramScope) -> DiagramScope:
+        oldest = min(scope.end.branch.count_at(cut_us), scope.end.count)
+        return attrs.evolve(
+            scope,
+            first=max(fork, oldest),
+            past=max(past, oldest),
+            fork=fork,
+            focus_words=SAME_UNTIL_HERE,
+        )
+
+    return [prepared(upper), prepared(lower)]
+
+
+def _last_beginning(end: Moment, fork: int) -> int:
+    """Return the last election or entry before a fork, or the broadcast that the fork interrupts."""
+    earlier = reversed(range(fork)[-_MOST_EVENTS:])
+    last = next((at for at in earlier if kinds_of(end.branch[at]) & _BEGINNINGS), fork)
+    # An action on a message is one event, and its loss or delivery is the next one.
+    return min([last, *(broadcast_of(end, at) for at in range(fork, end.count)[:2])])
