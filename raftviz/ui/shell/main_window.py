@@ -183,7 +183,8 @@ class MainWindow(WindowParts):
         self.compare.opened.connect(self.layouts.follow)
         self.compare.opened.connect(
             lambda: self.compare.prepared_view().begin(
-                is_plain=self.layouts.is_focused, has_stages=self.class_plans.is_presenting
+                is_plain=self.layouts.is_focused,
+                has_stages=self.context.arrangement.situation.is_slide,
             )
         )
         self.compare.closed.connect(self.layouts.follow)

@@ -51,11 +51,16 @@ class ModeHint(QObject):
             self._mode = None
 
     def show_new_branch(self) -> None:
-        """Show that an action opened a new branch, unless a lesson, a talk or a comparison is shown."""
-        if not (self._is_guided() or self._window.context.get(CompareController).showing):
+        """Show that an action opened a new branch, unless a lesson, a slide or a comparison is shown."""
+        context = self._window.context
+        if context.get(CompareController).showing:
+            return
+        situation = context.arrangement.situation
+        if not (self._is_guided() and (situation.is_slide or situation.has_text)):
+            self._window.play_bar.offer_outcomes()
+        if not self._is_guided():
             self._window.statusBar().clearMessage()  # It says the same.
             self._set_hints(NEW_BRANCH)
-            self._window.play_bar.offer_outcomes()
 
     def show_paused(self) -> None:
         """Show how to continue the playback, after the other hints. Only the first call has an effect."""

@@ -50,6 +50,7 @@ class PlaceSizes:
         for splitter in (self._places.across, self._places.beside_column, self._places.column):
             splitter.dragged.connect(partial(self._store, splitter))
         self._arrangement.room_changed.connect(self.apply)
+        window.canvas.planner.toggled.connect(self.apply)
 
     def apply(self) -> None:
         """Set all sizes for the visible panels, and for the present size of the window and the text."""
@@ -78,10 +79,24 @@ class PlaceSizes:
         places.set_margins(margin, bottom=GAP if lacks_status_bar else 0)
         self._set(places.across, "column", width)
         name = "what-if" if is_what_if else "drawer"
+        places.stage_card.set_collapsed(collapsed=self._diagram_replaces_stage)
+        if self._diagram_replaces_stage:
+            name, below_stage = "diagram", 1.0
         height = self._set(places.beside_column, name, below_stage * window.height())
         self._uncover_task(self._set(places.column, "lower-card", below_top * window.height()))
         is_empty = arrangement.wide is None and arrangement.situation.mode is WindowMode.LESSON
         places.reserve_below_stage(height + GAP if reserved and is_empty else 0)
+
+    @property
+    def _diagram_replaces_stage(self) -> bool:
+        """Whether a presentation lacks the height for both. The caption stays."""
+        window, situation = self._window, self._arrangement.situation
+        return (
+            situation.mode is WindowMode.PRESENTER
+            and not (situation.is_slide or situation.has_text or window.canvas.planner.is_active)
+            and self._arrangement.wide == PanelId.DIAGRAM
+            and _DIAGRAM * self.text_scale > _MOST_DIAGRAM * window.height()
+        )
 
     def _uncover_task(self, wanted: int) -> None:
         """Limit the height of a card that the student has opened below a lesson."""

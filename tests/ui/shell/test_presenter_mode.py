@@ -13,6 +13,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.qt.screens import fill
 from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
 from raftviz.ui.base.widgets.saved_file_buttons import SAVED
+from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
+from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -41,6 +43,45 @@ def test_presenter_mode_hides_the_tools_and_restores_the_window(person: Person) 
 def test_presenter_mode_without_a_slide_has_the_play_bar(person: Person) -> None:
     person.press("F11")
     assert person.window.play_bar.isVisible()
+
+
+def present_diagram(person: Person, height: int) -> None:
+    person.press("F11")
+    person.window.showNormal()
+    person.window.resize(1366, height)
+    person.window.play_bar.drawer.click()
+    settle()
+
+
+@pytest.mark.parametrize(("height", "has_stage"), [(768, False), (1080, True)])
+def test_on_a_low_projector_the_diagram_replaces_the_stage(
+    person: Person, height: int, *, has_stage: bool
+) -> None:
+    present_diagram(person, height)
+    assert person.window.stage.isVisible() == has_stage
+    assert person.window.caption.isVisible()
+
+
+@pytest.mark.parametrize("command", ["partition", "present"])
+def test_the_stage_returns_when_it_is_needed(person: Person, command: str) -> None:
+    present_diagram(person, 768)
+    person.window.command_actions[command].trigger()
+    assert person.window.stage.isVisible()
+
+
+def test_an_action_in_the_past_leads_to_two_large_diagrams(person: Person) -> None:
+    window = person.window
+    person.elect()
+    past_us = person.session.time_us
+    person.session.advance_to(2 * past_us)
+    person.press("F11")
+    window.controller.seek(past_us)
+    window.command_actions["crash-leader"].trigger()
+    assert window.play_bar.outcomes.isVisible()
+    window.play_bar.outcomes.click()
+    settle()
+    (view,) = filter(DiagramView.isVisible, window.findChildren(DiagramView))
+    assert (len(view.sheet.panels), view.sheet.sizes.font) == (2, SLIDE_FONT_PX)
 
 
 def test_presenter_mode_confirms_a_saved_file(person: Person) -> None:

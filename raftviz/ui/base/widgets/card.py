@@ -33,6 +33,7 @@ class Card(QFrame):
         self.setAccessibleName(title)
         self._panels = dict(panels)
         self._cover_texts: dict[str, str] = {}
+        self._is_collapsed = False
         self.panel = next(iter(panels))
         """The id of the panel that the card shows."""
         self.column = column_layout(self, margins=margin, spacing=0)
@@ -78,12 +79,19 @@ class Card(QFrame):
             self._cover_texts[panel] = text
             self._show_contents()
 
+    def set_collapsed(self, *, collapsed: bool) -> None:
+        """Hide the panel, or show it again. What was added to the ``column`` stays."""
+        if collapsed != self._is_collapsed:
+            self._is_collapsed = collapsed
+            self._show_contents()
+            self.column.activate()
+
     def _show_contents(self) -> None:
         text = self._cover_texts.get(self.panel, "")
         self._cover.setText(text)
         self._cover.setVisible(bool(text))
         for panel, widget in self._panels.items():
-            widget.setVisible(panel == self.panel and not text)
+            widget.setVisible(panel == self.panel and not (text or self._is_collapsed))
 
     def _choose_tab(self, index: int) -> None:
         if (panel := [*self._panels][index]) != self.panel:
