@@ -71,7 +71,7 @@ def test_a_past_vote_is_dropped_in_a_new_branch(person):
 
 def test_a_past_vote_can_be_dropped_on_the_whiteboard(shared_window):
     session = Session.of_whiteboard()
-    session.dispatch(Elect(1))
+    session.dispatch(Elect(1, (2, 3, 4, 5)))
     drop_vote(shared_window.open(session))
     assert lost_in_branch(session) == [RequestVoteResponse]
 

@@ -114,10 +114,13 @@ class FrameDrawing(PanelDrawing):
     def _times(self, last: Box, y: float) -> Drawing:
         """Draw the time of each broadcast that has room to the right of the ``last`` text."""
         xs, now = dict(self._past), self.now
+        notes = [box for placed in self._places.marks for _, box in placed.notes]
         for number in sorted(xs.keys() & {it.broadcast for it in self._places.diagram.arrows}):
             text = now.history.times.text(now.branch[number].time_us, 0)
             box = self._sizes.pill(text).moved(xs[number], y)
-            if last.x + last.w < box.x < self._sheet.width - box.w:
+            if last.x + last.w < box.x < self._sheet.width - box.w and not any(
+                map(box.touches, notes)
+            ):
                 yield self._text(text, box, self._theme.muted)
                 last = box
 

@@ -407,7 +407,7 @@ class DiagramView(QWidget):
         return wrapped_lines(self.row_text, width, partial(sizes.typeface.width, size=sizes.font))
 
     def _row_drawing(self, margin: int) -> Drawing:
-        if not self.row_text:
+        if not self.row_text and margin == self.row_margin:  # The buttons need the row, too.
             return
         sheet, theme, typeface, font = (
             self.sheet,
