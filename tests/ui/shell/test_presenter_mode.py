@@ -13,6 +13,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.qt.screens import fill
 from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
 from raftviz.ui.base.widgets.saved_file_buttons import SAVED
+from raftviz.ui.shell.presenter.demo_bar import DemoBar
 from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from tests.ui.user import Person, open_window
@@ -82,6 +83,20 @@ def test_an_action_in_the_past_leads_to_two_large_diagrams(person: Person) -> No
     settle()
     (view,) = filter(DiagramView.isVisible, window.findChildren(DiagramView))
     assert (len(view.sheet.panels), view.sheet.sizes.font) == (2, SLIDE_FONT_PX)
+
+
+def test_the_buttons_of_a_presentation_give_way_only_to_two_diagrams(person: Person) -> None:
+    person.elect()
+    person.press("F11")
+    window = person.window
+    for command in ("open-branch", "compare"):
+        window.command_actions[command].trigger()
+    bar, switch = window.findChild(DemoBar), window.compare.view.switch
+    shown = [bar.isVisible()]
+    for change in (switch.click, switch.click, window.compare.toggle):
+        change()
+        shown.append(bar.isVisible())
+    assert shown == [False, True, False, True]
 
 
 def test_presenter_mode_confirms_a_saved_file(person: Person) -> None:

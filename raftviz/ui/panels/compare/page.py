@@ -45,6 +45,8 @@ _TOOLS = "compare-futures", "share"
 class CompareView(QWidget):
     """Shows two branches and their differences. ``CompareController`` chooses the branches."""
 
+    switched = Signal()
+    """Emitted when ``has_stages`` changes."""
     focus_wanted = Signal(object)
     """Emitted with ``Side.LEFT`` or ``Side.RIGHT`` when the user selects the branch on this side.
     """
@@ -137,6 +139,7 @@ class CompareView(QWidget):
         self._stages.setVisible(shown)
         self.switch.setText(SHOW_DIAGRAMS if shown else SHOW_STAGES)
         self.switch.setAccessibleName(self.switch.text())
+        self.switched.emit()
         if self._beside is not None:
             self.show_moment(self._beside, self._picked)
             self.take_focus()

@@ -5,6 +5,7 @@ from PySide6.QtCore import Qt
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -40,13 +41,26 @@ class DemoBar(FlowRow):
             actions[command].enabledChanged.connect(self._follow)
         for signal in (self._plans.changed, self._plans.slide_shown, self._lessons.changed):
             signal.connect(self._follow)
+        self._compare = context.get(CompareController)
+        self._compare.opened.connect(self._watch_comparison)
+        self._compare.closed.connect(self._follow)
+        self._is_watching = False
         window.places.add_footer(self)
+        self._watch_comparison()
+
+    def _watch_comparison(self) -> None:
+        if self._compare.view and not self._is_watching:
+            self._is_watching = True
+            self._compare.view.switched.connect(self._follow)
         self._follow()
 
     @guarded
     def _follow(self, *_: object) -> None:
         plans, actions = self._plans, self._context.actions
-        self.setVisible(plans.is_presenting and plans.show is None and self._lessons.run is None)
+        is_demo = plans.is_presenting and plans.show is None and self._lessons.run is None
+        page = self._compare.view if self._compare.showing else None
+        # Two diagrams need the whole height.
+        self.setVisible(is_demo and (page is None or page.has_stages))
         if self.isHidden():
             return
         sheet = f"QPushButton {{ font-size: {_SCALE * self._window.font().pointSizeF()}pt; }}"

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication, QFileDialog, QToolButton
 from pytestqt.qtbot import QtBot
@@ -90,6 +91,13 @@ def test_a_growing_diagram_is_exported_without_its_future(
 def test_an_empty_diagram_has_no_buttons(views: list[DiagramView]) -> None:
     views[0].show_scopes([])
     assert [button(view, "copy-diagram").isVisible() for view in views] == [False, True]
+
+
+def test_the_buttons_cover_a_lane_only_under_the_pointer(views: list[DiagramView]) -> None:
+    views[1].resize(1000, 120)
+    for is_pointed in (False, True):
+        views[1].setAttribute(Qt.WidgetAttribute.WA_UnderMouse, is_pointed)
+        assert button(views[1], "copy-diagram").isVisible() == is_pointed
 
 
 def test_a_slide_has_no_buttons(views: list[DiagramView]) -> None:

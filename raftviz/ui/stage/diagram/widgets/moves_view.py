@@ -102,8 +102,3 @@ class MovesView(DiagramView):
             self.show_scopes([scope])
             self._selected_key = key if goes_on else None
         return super().sheet
-
-    @property
-    def row_text(self) -> str:
-        """The text below the diagram. In a low drawer, a mere hint would cover the last lane."""
-        return "" if self.scrolls and self.targets and not self.selected else super().row_text

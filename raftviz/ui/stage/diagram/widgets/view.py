@@ -144,7 +144,7 @@ class DiagramView(QWidget):
         return is_clicked, self.hasFocus(), self.width() * self.height()
 
     def _place_buttons(self) -> int:
-        """Show the buttons beside the reason, unless it needs their room. Return the width that they take."""
+        """Show the buttons unless the reason or a lane needs their room. Return the width that they take."""
         if (buttons := self._buttons) is None:
             return 0
         buttons.adjustSize()
@@ -153,6 +153,9 @@ class DiagramView(QWidget):
         font = self._sizes.font
         lines = self._row_lines(left - font) if self.selected else []
         has_room = len(lines) * _LINE_HEIGHT * font <= self.height() - self._reason_top
+        below = self._bar.maximum() - self._bar.value()
+        if not self.selected and self._row_top + below - font > buttons.y():
+            has_room = self.underMouse()  # They cover the end of a lane.
         is_on_slide = self.font_px != FONT_PX
         buttons.setVisible(has_room and not is_on_slide and self.can_export)
         return buttons.width() if buttons.isVisible() else 0
@@ -278,6 +281,8 @@ class DiagramView(QWidget):
             return TOO_NARROW
         if not sheet or not any(panel.places.xs for panel in sheet.panels):
             return TOO_NARROW if sheet and sheet.is_cut else self.empty_text
+        if self._bar.maximum():
+            return ""  # A mere hint would cover a lane.
         if self.underMouse():
             return CLICK_HINT
         return KEY_HINT if self.hasFocus() else ""
@@ -425,10 +430,14 @@ class DiagramView(QWidget):
             fill, ink = theme.accent_soft, theme.text
         else:
             fill, ink = theme.surface, theme.muted
-        row = Box(0, top, self.width(), min((len(lines) + 0.4) * line.h, self.height() - top))
+        row = Box(
+            0, top, self.width() - margin, min((len(lines) + 0.4) * line.h, self.height() - top)
+        )
         if sheet and sheet.panels and sheet.height > top:
             # No part of a lane may appear below the row.
-            yield Figure(rounded(row._replace(h=self.height() - top), 0), fill=theme.surface)
+            yield Figure(
+                rounded(Box(0, top, self.width(), self.height() - top), 0), fill=theme.surface
+            )
         yield Figure(rounded(row, 0.4 * font), fill=fill)
         for number, words in enumerate(lines):
             box = line.moved(0, row.h / 2 + (number - len(lines) / 2) * line.h)
