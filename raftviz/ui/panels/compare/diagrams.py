@@ -8,10 +8,17 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
+from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 
 _HOLD_MS = 500
 """During playback, the diagrams stand still for this time, so that they can be read."""
+
+# These heights are multiples of the text size. The frame has the titles, the ruler and the reason.
+_LANE_HEIGHT, _FRAME_HEIGHT = 2.8, 12
+
+_LEAST_SHARE = 0.75
+"""Enlarged text keeps at least this share of its size."""
 
 
 class BranchDiagrams(DiagramView):
@@ -43,6 +50,15 @@ class BranchDiagrams(DiagramView):
             self._is_outdated = False
             self.show_scopes(self._current_scopes())
         return super().sheet
+
+    @property
+    def _sizes(self) -> DiagramSizes:
+        """Enlarged text gives way a little if both outcomes are then visible at once."""
+        sizes = super()._sizes
+        lanes = 2 * max((len(draft.scope.end.servers) for draft in self._drafts), default=0)
+        font = int(self.height() / (lanes * _LANE_HEIGHT + _FRAME_HEIGHT))
+        helps = max(FONT_PX, _LEAST_SHARE * sizes.font) <= font < sizes.font
+        return DiagramSizes(sizes.typeface, font) if helps else sizes
 
     def select(self, target: DiagramTarget | None) -> None:
         """Select a mark or an arrow, or clear the selection."""

@@ -44,7 +44,10 @@ class ClusterController:
             canvas
             for canvas in self._canvases
             if (canvas.parentWidget() or canvas).isVisibleTo(window)
-        ] or self._canvases
+        ]
+        if not shown:  # The window's own canvas is the first, and those of a comparison follow.
+            is_comparing = self._context.controller.comparing.beside is not None
+            shown = self._canvases[1:] if is_comparing else self._canvases
         return next((canvas for canvas in shown if canvas.branch is branch), shown[0])
 
     @property

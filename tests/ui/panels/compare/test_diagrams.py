@@ -96,3 +96,14 @@ def test_clusters_of_different_sizes_are_drawn(person: Person) -> None:
     diagrams = person.window.compare.prepared_view().diagrams
     diagrams.grab()
     assert {target.panel for target in diagrams.targets} == {0, 1}
+
+
+@pytest.mark.long
+def test_the_diagrams_can_be_drawn_at_each_difference(person: Person) -> None:
+    person.window.controller.dispatch(acts.Request("x=1"))
+    diagrams = outcomes(person).diagrams
+    person.press("Home")
+    for _ in range(20):
+        diagrams.grab()
+        assert len(diagrams.sheet.panels) == 2
+        person.press("I")
