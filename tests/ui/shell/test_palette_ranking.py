@@ -91,3 +91,7 @@ def test_a_name_of_a_guide_finds_it_first(index: ArticleIndex, typed: str) -> No
 @pytest.mark.parametrize("typed", ["Sequence diagram", "message chart", "both outcomes"])
 def test_the_usual_names_of_a_diagram_find_its_exports(index: ArticleIndex, typed: str) -> None:
     assert {"copy-diagram", "save-diagram"} <= {hit.target for hit in results(typed, index)[:4]}
+
+
+def test_both_outcomes_finds_the_comparison_first(index: ArticleIndex) -> None:
+    assert results("both outcomes", index)[0].target == "compare"

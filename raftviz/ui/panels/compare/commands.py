@@ -23,6 +23,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "in History.",
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
         says=lambda c: "Close comparison" if _comparing(c) else "Compare branches",
+        formerly=("Both outcomes",),
     ),
     WindowCommand(
         "compare-file", "Compare with a file…", "Branch", ("Alt+=",),
