@@ -23,7 +23,7 @@ ENTRIES = {
         ("variants",),
     ),
     "View": (
-        ("diagram", "timeline", "clients", "machines", "plots"),
+        ("diagram", "clients", "machines", "plots"),
         ("try-a-setting", "futures", "compare"),
         ("present", "theme", "larger", "smaller"),
     ),

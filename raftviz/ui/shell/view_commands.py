@@ -278,7 +278,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: _logs(c).setFocus(),
     ),
     WindowCommand.for_panel(
-        PanelId.DIAGRAM, "View", (), "Show the latest messages as a sequence diagram, or message chart.",
+        PanelId.DIAGRAM, "View", ("Alt+D",),
+        "Show the latest messages as a sequence diagram, or message chart.",
     ),
     WindowCommand.for_panel(
         # On a French keyboard, the key of 6 is also the minus of “Smaller text”.

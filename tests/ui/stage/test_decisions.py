@@ -112,11 +112,13 @@ def test_the_sentence_tells_the_message(person: Person) -> None:
     )
 
 
-def test_the_timeline_is_covered_until_the_decision(person: Person) -> None:
-    assert person.window.timeline_panel.isHidden()
+@pytest.mark.parametrize("panel", ["diagram", "timeline"])
+def test_the_drawer_is_covered_until_the_decision(person: Person, panel: str) -> None:
+    person.window.context.show_panel(panel)
+    assert person.window.context.panel_widgets[panel].isHidden()
     person.session.spoilers.viewpoint = None
     person.window.controller.refresh()
-    assert not person.window.timeline_panel.isHidden()
+    assert not person.window.context.panel_widgets[panel].isHidden()
 
 
 def test_a_page_shows_the_viewpoint_only_before_the_answer(tmp_path) -> None:

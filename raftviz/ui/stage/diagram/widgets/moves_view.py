@@ -97,7 +97,8 @@ class MovesView(DiagramView):
             self._fitted_for = self._shown, room
             scope, key = self._shown, self._selected_key
             if not isinstance(scope, DiagramScope):
-                scope = fitting_moves(*scope, *room, self.first)
+                end, violations = scope
+                scope = fitting_moves(end, violations, *room, self.first)
             goes_on = any(draft.scope.end.branch is scope.end.branch for draft in self._drafts)
             self.show_scopes([scope])
             self._selected_key = key if goes_on else None
