@@ -11,6 +11,8 @@ from raftviz.core.explain.harms.conflicts import harm_sentence
 from raftviz.core.explain.history.branch_titles import action_words
 from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.sim.actions.variants import VariantAction
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, hosts_at
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.core.sim.units import duration_words, ms, ms_text
@@ -25,7 +27,9 @@ def own_actions_text(comparison: Comparison, side: Side, moment: Moment) -> str:
     """Name the settings and the actions up to a moment that the other side lacks."""
     counts = Counter(_own_settings(comparison, moment))
     for number, is_in_both in action_differences(comparison, side).items():
-        if number < moment.count:
+        event = moment.branch[number].event
+        names_bug = isinstance(event, Acted) and isinstance(event.act, VariantAction)
+        if number < moment.count and not (names_bug and hides_rules(moment)):
             words = action_words(moment.history, moment.branch, number)
             if is_in_both and not moment.network.is_whiteboard:
                 words += f" at {ms_text(moment.branch[number].time_us, 0)} ms"

@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
@@ -107,3 +108,11 @@ def test_the_diagrams_can_be_drawn_at_each_difference(person: Person) -> None:
         diagrams.grab()
         assert len(diagrams.sheet.panels) == 2
         person.press("I")
+
+
+def test_a_secret_bug_is_not_named(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
+    person.window.controller.dispatch(EnableVariant("no_log_check"))
+    view = outcomes(person)
+    assert "bug" in view.scopes()[0].text
+    monkeypatch.setattr("raftviz.core.sim.history.Moment.hides_bug", True)
+    assert "bug" not in view.scopes()[0].text

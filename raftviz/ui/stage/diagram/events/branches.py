@@ -1,5 +1,7 @@
 """Prepare two branches for two diagrams. Unlike two endings, they need not part in one decision."""
 
+from itertools import islice
+
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -41,6 +43,7 @@ def forked(upper: DiagramScope, lower: DiagramScope, fork: int) -> list[DiagramS
 def _last_beginning(end: Moment, fork: int) -> int:
     """Return the last election or entry before a fork, or the broadcast that the fork interrupts."""
     earlier = reversed(range(fork)[-_MOST_EVENTS:])
-    last = next((at for at in earlier if kinds_of(end.branch[at]) & _BEGINNINGS), fork)
+    last = islice((at for at in earlier if kinds_of(end.branch[at]) & _BEGINNINGS), 1)
     # An action on a message is one event, and its loss or delivery is the next one.
-    return min([last, *(broadcast_of(end, at) for at in range(fork, end.count)[:2])])
+    events = *last, *range(fork, end.count)[:2]
+    return min((broadcast_of(end, at) for at in events), default=fork)
