@@ -178,10 +178,14 @@ class MainWindow(WindowParts):
         self.lessons.active.view.directed.connect(self._show_for_lesson)
         self.controller.branch_opened.connect(self.mode_hint.show_new_branch)
         self.controller.acted_while_paused.connect(self.mode_hint.show_paused)
+        self.play_bar.outcomes.clicked.connect(self.compare.show_outcomes)
         self.compare.opened.connect(self.mode_hint.hide)
         self.compare.opened.connect(self.layouts.follow)
         self.compare.opened.connect(
-            lambda: self.compare.prepared_view().set_plain(plain=self.layouts.is_focused)
+            lambda: self.compare.prepared_view().begin(
+                is_plain=self.layouts.is_focused,
+                has_stages=self.context.arrangement.situation.is_slide,
+            )
         )
         self.compare.closed.connect(self.layouts.follow)
         self.compare.closed.connect(self.canvas.setFocus)
@@ -271,7 +275,6 @@ class MainWindow(WindowParts):
         self.setAcceptDrops(True)
 
     def _connect(self) -> None:
-        from raftviz.core.session.selection import PickedMessage
         from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
         from raftviz.ui.panels.why.commands import explain_caption
         from raftviz.ui.shell.selection_opener import SelectionOpener
@@ -284,7 +287,7 @@ class MainWindow(WindowParts):
         self._connect_views(self.canvas, self.logs)
         timeline = self.timeline
         timeline.seek_wanted.connect(controller.seek)
-        timeline.message_picked.connect(lambda flight: controller.select(PickedMessage(flight)))
+        timeline.message_picked.connect(controller.select_drawn_message)
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
         self.caption.asked.connect(lambda: explain_caption(self.context))

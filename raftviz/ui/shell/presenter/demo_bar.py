@@ -5,6 +5,7 @@ from PySide6.QtCore import Qt
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -13,7 +14,6 @@ _SCALE = 1.5
 """The buttons are as large as the sentence above them."""
 
 _TEXTS = {
-    "play": "Pause",
     "request": "Write",
     "crash-leader": "Crash leader",
     "partition": "Partition",
@@ -23,7 +23,7 @@ _TEXTS = {
 
 
 class DemoBar(FlowRow):
-    """Stands below the picture while the presenter mode shows neither a plan nor a lesson."""
+    """Stands below the play bar while the presenter mode shows neither a plan nor a lesson."""
 
     def __init__(self, window: WindowParts) -> None:
         context, actions = window.context, window.context.actions
@@ -39,26 +39,28 @@ class DemoBar(FlowRow):
         for command, button in buttons.items():
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
             actions[command].enabledChanged.connect(self._follow)
-        for signal in (
-            self._plans.changed,
-            self._plans.slide_shown,
-            self._lessons.changed,
-            context.controller.playback_changed,
-            context.controller.session_changed,
-            actions["whiteboard"].changed,
-        ):
+        for signal in (self._plans.changed, self._plans.slide_shown, self._lessons.changed):
             signal.connect(self._follow)
+        self._compare = context.get(CompareController)
+        self._compare.opened.connect(self._watch_comparison)
+        self._compare.closed.connect(self._follow)
+        self._is_watching = False
         window.places.add_footer(self)
+        self._watch_comparison()
+
+    def _watch_comparison(self) -> None:
+        if self._compare.view and not self._is_watching:
+            self._is_watching = True
+            self._compare.view.switched.connect(self._follow)
         self._follow()
 
     @guarded
     def _follow(self, *_: object) -> None:
-        plans, actions, session = (
-            self._plans,
-            self._context.actions,
-            self._context.controller.session,
-        )
-        self.setVisible(plans.is_presenting and plans.show is None and self._lessons.run is None)
+        plans, actions = self._plans, self._context.actions
+        is_demo = plans.is_presenting and plans.show is None and self._lessons.run is None
+        page = self._compare.view if self._compare.showing else None
+        # Two diagrams need the whole height.
+        self.setVisible(is_demo and (page is None or page.has_stages))
         if self.isHidden():
             return
         sheet = f"QPushButton {{ font-size: {_SCALE * self._window.font().pointSizeF()}pt; }}"
@@ -68,6 +70,3 @@ class DemoBar(FlowRow):
         for command, button in self.buttons.items():
             button.setEnabled(actions[command].isEnabled())
             button.setHidden(command == unwanted)
-        play = self.buttons["play"]
-        play.setHidden(session.is_on_whiteboard)
-        play.setText(_TEXTS["play"] if session.playback.playing else "Play")

@@ -59,8 +59,7 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_shipped(person, name)
-    climax_us = {"returning-server": 1_560_000, "stale-read": 1_030_000, "lost-entry": 815_000}
-    person.window.controller.seek(climax_us[name])
+    view_of(person).switch.click()
     person.window.resize(1280, 720)
     QApplication.processEvents()
     for kind, pane in view_of(person).panes.items():
@@ -149,6 +148,5 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
 @pytest.mark.slow
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_shipped(person, "returning-server")
-    text = view_of(person).divergence.text()
-    assert "PreVote on" in text
-    assert f"Only in “{names(person)[0]}”" not in text
+    person.window.controller.seek(1_560_000)
+    assert ["Only here" in scope.text for scope in view_of(person).scopes()] == [False, True]

@@ -66,13 +66,23 @@ class FrameDrawing(PanelDrawing):
     @property
     def _focus_x(self) -> float | None:
         """Where the line at the focus stands in both diagrams, or None if it is not drawn."""
-        focus = self._scope.focus
+        focus, fork = self._scope.focus, self._scope.fork
+        if fork is not None and not self.now.secrecy.hides_marks:
+            return self._fork_x(fork)
         if focus is None or focus >= self.now.count or self.now.secrecy.hides_marks:
             return None
         return min(
             (panel.places.xs[focus] for panel in self._sheet.panels if focus in panel.places.xs),
             default=None,
         )
+
+    def _fork_x(self, fork: int) -> float | None:
+        """Return the place before the first drawn event that two branches do not share."""
+        places = [panel.places for panel in self._sheet.panels]
+        if any(it.diagram.is_cut or it.diagram.scope.first > fork for it in places):
+            return None
+        later = (x for it in places for number, x in it.xs.items() if number >= fork)
+        return min((x - 1.1 * self._font for x in later), default=None)
 
     def _columns(self) -> dict[int, tuple[float, float]]:
         """Return where the past and each visible sentence begin and end."""
@@ -98,6 +108,21 @@ class FrameDrawing(PanelDrawing):
         heading = sizes.words(_TIME).moved(0, y)._replace(x=0.4 * self._font)
         if not any(map(heading.touches, (*taken, *numbers))):
             yield self._text(_TIME, heading, theme.muted, -1)
+        if self._scope.changes and self.now.history.times.is_known:
+            yield from self._times(heading, y)
+
+    def _times(self, last: Box, y: float) -> Drawing:
+        """Draw the time of each broadcast that has room to the right of the ``last`` text."""
+        xs, now = dict(self._past), self.now
+        notes = [box for placed in self._places.marks for _, box in placed.notes]
+        for number in sorted(xs.keys() & {it.broadcast for it in self._places.diagram.arrows}):
+            text = now.history.times.text(now.branch[number].time_us, 0)
+            box = self._sizes.pill(text).moved(xs[number], y)
+            if last.x + last.w < box.x < self._sheet.width - box.w and not any(
+                map(box.touches, notes)
+            ):
+                yield self._text(text, box, self._theme.muted)
+                last = box
 
     def _numbers(self, flags: list[Box], y: float) -> dict[Box, str]:
         """Return the numbers of the sentences, each in the middle of its column or else at an edge."""
@@ -116,10 +141,9 @@ class FrameDrawing(PanelDrawing):
 
     def _focus(self, x: float) -> Drawing:
         scope, theme, font, area = self._scope, self._theme, self._font, self._area
-        assert scope.focus is not None
         xs, bottom = dict(self._past), area.y + area.h
         yield Figure(segment((x, area.y - 2), (x, bottom)), Stroke(theme.accent, 1.3, (3, 2.5)))
-        if scope.awaited is not None and scope.awaited in xs:
+        if scope.focus is not None and scope.awaited is not None and scope.awaited in xs:
             branch, end, y = self.now.branch, xs[scope.awaited], bottom + 0.6 * font
             waited_us = branch[scope.awaited].time_us - branch[scope.focus].time_us
             words = scope.delay_words or duration_words(waited_us)

@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_items
-from raftviz.ui.stage.diagram.layout.placement import PlacedItem, PlacedMark
+from raftviz.ui.stage.diagram.layout.placement import PlacedArrow, PlacedItem, PlacedMark
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 
 _REACH_PX = 7
@@ -77,6 +77,17 @@ def target_at(targets: Sequence[DiagramTarget], x: float, y: float) -> DiagramTa
     """Return the nearest target, or None if all are too far from a point."""
     nearest = min(targets, key=lambda target: target.distance(x, y), default=None)
     return nearest if nearest and nearest.distance(x, y) <= _REACH_PX else None
+
+
+def flight_of(target: DiagramTarget, sheet: DiagramSheet) -> int | None:
+    """Return the id of an arrow's flight. A sign stands for its response, which a comb only implies."""
+    item = target.item
+    if isinstance(item, PlacedArrow):
+        return None if item.arrow.fate == "unsent" else item.arrow.flight.id
+    arrows, spot = sheet.panels[target.panel].places.diagram.arrows, item.mark.spot
+    responses = [it for it in arrows if it.is_response and it.start == spot and it.fate != "unsent"]
+    requests = [it for it in arrows if not it.is_response and it.goal == spot]
+    return next((arrow.flight.id for arrow in (*responses, *requests)), None)
 
 
 def section_at(sheet: DiagramSheet, x: float, y: float) -> int:
