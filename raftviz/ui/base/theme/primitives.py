@@ -32,13 +32,13 @@ class Stroke(msgspec.Struct, frozen=True, gc=False):
 
 
 class Figure(msgspec.Struct, frozen=True, gc=False):
-    """A line or an area. With a pattern from ``stripes_of``, only these ``stripes`` of the area are painted."""
+    """A line or an area. Of an area that ``has_stripes``, only these stripes are painted."""
 
     contour: Contour
     stroke: Stroke | None = None
     fill: str | None = None
     opacity: float = 1.0
-    stripes: int = 0
+    has_stripes: bool = False
     hatch: Hatch = "solid"
 
 

@@ -6,7 +6,6 @@ hue, for color-blind readers and gray prints. Several terms can have the same co
 therefore shows the number of the term, too.
 """
 
-from collections import Counter
 from functools import lru_cache
 from typing import Any, Literal
 
@@ -15,10 +14,10 @@ import attrs
 _TERM_COLORS = {
     "teal": (("#006173", "#AAE1E8", "#006173"), ("#006678", "#06303A", "#149FAE")),
     "orange": (("#B85A0A", "#FFE9D2", "#B85A0A"), ("#BF5800", "#58301A", "#FFA552")),
-    "indigo": (("#3F247B", "#D2C6F0", "#3F247B"), ("#5A45C0", "#282058", "#9678F0")),
+    "indigo": (("#3F247B", "#B4C6F4", "#3F247B"), ("#4848A8", "#16224E", "#8088E8")),
     "pink": (("#BD2E85", "#FFE4F2", "#BD2E85"), ("#D03490", "#642248", "#FA7EBD")),
     "moss": (("#4E5111", "#CFE0A0", "#4E5111"), ("#405E4C", "#102A18", "#6FAE88")),
-    "violet": (("#9D4FD0", "#F3E7FF", "#9D4FD0"), ("#9E50D8", "#482A70", "#CE98EB")),
+    "violet": (("#A846D4", "#F3E7FF", "#A846D4"), ("#AA48D8", "#562670", "#CE98EB")),
 }
 """The ``solid``, ``fill`` and ``line`` colors of Raft terms, for light and for dark themes.
 
@@ -136,21 +135,6 @@ class Theme:
 def first_with_color(term: int) -> int:
     """Return the first term that has the colors of this term, so that their symbols can be shared."""
     return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
-
-
-Stripes = tuple[tuple[int, int], ...]
-"""The terms of a picture that have stripes, each with the number of its pattern, from 1 on."""
-
-
-@lru_cache(maxsize=64)
-def stripes_of(terms: frozenset[int]) -> Stripes:
-    """Return the stripes that tell the terms of one picture apart. Of terms with one color, the highest has none."""
-    counts, stripes = Counter[int](), []
-    for term in sorted(terms, reverse=True):
-        color = first_with_color(term)
-        stripes += [(term, counts[color])] if counts[color] else []
-        counts[color] += 1
-    return tuple(stripes)
 
 
 @lru_cache(maxsize=1024)

@@ -154,7 +154,7 @@ def _draw_framed(
         case StorageFact(place="disk"):
             yield Figure(frame, Stroke(theme.muted, theme.stroke), theme.raised)
         case StorageFact(place="memory"):
-            yield Figure(frame, fill=blend(theme.surface, theme.muted, 0.13), stripes=1)
+            yield Figure(frame, fill=blend(theme.surface, theme.muted, 0.13), has_stripes=True)
             yield Figure(frame, Stroke(theme.faint, theme.stroke))
         case StorageFact(place="wiped" | "lost", values=values):
             end, y = words.x + words.width, box.y + 0.55 * box.h
@@ -230,8 +230,10 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
     if is_high and len(chips) < sum(value.is_named for value in machine.values):
         low = _chips(look, room, typeface, is_high=False)
         chips = max(chips, low, key=len)
-    if len(chips) < machine.count:
-        first = chips[0][2] if chips else box
+    if not chips:  # A lagging server has none of the seats that the other cards show.
+        yield typeface.in_box(f"{machine.count} sold", room, size, theme.muted, align=-1)
+    elif len(chips) < machine.count:
+        first = chips[0][2]
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
     for value, (title, text), chip in chips:
         # With a border, a value would look like an entry that is not known as committed.

@@ -6,13 +6,13 @@ from functools import lru_cache
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.base.theme.theme import Stripes, first_with_color
+from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring import FaultyLink, RingOccupants, RingState
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.label_layout import with_server_labels
-from raftviz.ui.stage.ring.lanes import lane_of, link_of, way_around
+from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.layout import layout, outline_layout
 from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
 from raftviz.ui.stage.ring.symbol_data import (
@@ -55,13 +55,11 @@ def layout_of(
 
 def server_sign(plan: RingLayout, ring: RingState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
-    return _server_sign(plan, server, ring.stripes, is_own=server.id == ring.own_server)
+    return _server_sign(plan, server, is_own=server.id == ring.own_server)
 
 
 @lru_cache(maxsize=128)
-def _server_sign(
-    plan: RingLayout, server: ServerState, stripes: Stripes, *, is_own: bool
-) -> ServerSign:
+def _server_sign(plan: RingLayout, server: ServerState, *, is_own: bool) -> ServerSign:
     face = ServerFace(
         server.name,
         first_with_color(server.term),
@@ -70,7 +68,6 @@ def _server_sign(
         plan.radius,
         plan.font,
         _lines(plan, server, is_own=is_own),
-        dict(stripes).get(server.term, 0),
         server.is_broken,
     )
     return ServerSign(server.id, face, *plan.center(server.id), server.words)
@@ -137,14 +134,4 @@ def link_signs(plan: RingLayout, links: Iterable[FaultyLink]) -> Iterator[LinkSi
     """Yield the links at their places."""
     for source, target, kind, is_one_way, is_planned in links:
         lane = (lane_of if is_one_way else link_of)(plan, source, target)
-        around = way_around(plan, source, target)
-        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned, around)
-
-
-def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[LinkSign]:
-    """Yield the link from each waiting client to its server, whose side of a partition matters."""
-    for sign in clients:
-        client, server = sign.client.id, sign.client.contact
-        if sign.client.asked and plan.side_of(server):
-            lane, around = lane_of(plan, client, server), way_around(plan, client, server)
-            yield LinkSign(client, server, lane, "contact", plan.token, around=around)
+        yield LinkSign(source, target, lane, kind, plan.token, is_one_way, is_planned)

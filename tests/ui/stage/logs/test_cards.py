@@ -198,7 +198,7 @@ def test_a_single_column_of_seats_has_no_older_seat_of_a_lagging_server(sold):
     machines = shown(attrs.evolve(table, rows=(table.rows[0], lagging)), looks.MachineLook)
     assert [fixed_texts(piece.look, 65, 40) for piece in machines] == [
         ["…", "seat 3", "Ann"],
-        ["…"],
+        [f"{sold} sold"],
     ]
 
 

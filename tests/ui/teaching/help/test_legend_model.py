@@ -37,7 +37,6 @@ PLAIN = {
 SHOWN = {
     ServerFace: {
         "color": {"term"},
-        "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
         "is_broken": {"broken"},
@@ -65,7 +64,7 @@ SHOWN = {
         "is_in_memory": {"cell:memory"},
     },
     ClusterPicture: {
-        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way", "contact:both"},
+        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
         "sides": {"side"},
         "tallies": {"tally"},
         "groups": {"groups"},
