@@ -150,6 +150,8 @@ def _show_document(scenario: str | None, others: Sequence[str], *, in_window: bo
     path = path_of(name)
     is_saved = is_file and not is_bundled(path)
     filed = SessionFile(opening.session, opening, path.absolute()) if is_saved else None
+    if is_bundled(path):
+        opening.session.go_to_start()
     waits = opening.has_cursor or is_bundled(path)
     return show_session(opening.session, play=not waits, filed=filed, words=opening.notice)
 

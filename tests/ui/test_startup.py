@@ -135,11 +135,14 @@ def test_a_shipped_scenario_opens_without_a_file_to_save_to(
 
 
 @pytest.mark.slow
-def test_a_shipped_scenario_waits(started: Callable[[str | None, See], None]) -> None:
+@pytest.mark.parametrize("name", ["split-vote", "stale-read"])
+def test_a_shipped_scenario_waits_at_its_beginning(started, name) -> None:
     def see(window: MainWindow) -> None:
-        assert not window.controller.session.playback.playing
+        session = window.controller.session
+        assert not session.playback.playing
+        assert (session.count, (session.compared or session).count) == (0, 0)
 
-    started("split-vote", see)
+    started(name, see)
 
 
 @pytest.mark.slow

@@ -278,7 +278,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: _logs(c).setFocus(),
     ),
     WindowCommand.for_panel(
-        PanelId.DIAGRAM, "View", ("Alt+I",),
+        PanelId.DIAGRAM, "View", ("Ctrl+Shift+A",),
         "Show the latest messages as a sequence diagram, or message chart.",
     ),
     WindowCommand.for_panel(

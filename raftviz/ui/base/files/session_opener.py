@@ -186,10 +186,15 @@ class SessionOpener(QObject):
         except UnreadableError as error:
             self._show_error(str(error))
             return
-        if files.is_bundled(path):  # These scenarios all wait, with or without a “look” line.
-            self._open_text(text, path.name, None, then=self._controller.pause)
+        if files.is_bundled(path):
+            self._open_text(text, path.name, None, then=self._wait_at_start)
         else:
             self._open_text(text, path.name, path.absolute())
+
+    def _wait_at_start(self) -> None:
+        """Let all shipped scenarios open alike. Slides and exports still begin at their “look” lines."""
+        self._controller.pause()
+        self._controller.home()
 
     def _open_run(self, name: str, kind: DocumentKind) -> None:
         """Open a recording or a shared page. Saving the session never writes to this file."""

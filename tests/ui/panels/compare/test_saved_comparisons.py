@@ -51,7 +51,7 @@ def test_a_shipped_scenario_opens_as_a_comparison(person: Person, name: str) -> 
     look = read_scenario(name).look
     assert look is not None
     assert names(person) == [look.place.branch, look.compared]
-    assert {beside(person).cursor(kind).time_us for kind in BOTH_SIDES} == {look.place.at.time_us}
+    assert {beside(person).cursor(kind).time_us for kind in BOTH_SIDES} == {0}
     assert not person.session.playback.playing
 
 
@@ -62,8 +62,7 @@ def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: 
     view_of(person).switch.click()
     person.window.resize(1280, 720)
     QApplication.processEvents()
-    climax_us = {"returning-server": 1_560_000, "stale-read": 1_030_000, "lost-entry": 815_000}
-    person.window.controller.seek(climax_us[name])
+    person.window.controller.seek(read_scenario(name).look.place.at.time_us)
     for kind, pane in view_of(person).panes.items():
         side = beside(person).cursor(kind)
         assert pane.note.text() == side.narration.latest_note(side.moment).mark.note

@@ -5,7 +5,7 @@ from PySide6.QtSvg import QSvgRenderer
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.files.scenario_files import shipped_scenarios
+from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.teaching.home.thumbnail import ScenarioThumbnail, colored, thumbnail_path
 from tests.ui.teaching.home.thumbnails import thumbnail
@@ -57,3 +57,8 @@ def test_a_scenario_waits_at_its_beginning(person: Person, name: str) -> None:
     assert not session.playback.playing
     session.go_to_start()
     assert session.cursor == opened
+
+
+def test_slides_and_exports_without_a_time_keep_their_moments() -> None:
+    times = {"returning-server": 1_560_000, "stale-read": 1_030_000, "lost-entry": 815_000}
+    assert {name: read_scenario(name).look.place.at.time_us for name in times} == times
