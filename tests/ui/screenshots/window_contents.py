@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
 
+from raftviz.ui.panels.compare.diagrams import BranchDiagrams
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.cards.table import LogsTable
@@ -13,7 +14,7 @@ from raftviz.ui.stage.ring.display import RingDisplay
 
 
 def contents_of(window: MainWindow) -> str:
-    """Return a line for each visible panel, and for each part of the visible rings and logs."""
+    """Return a line for each visible panel, and for each part of the visible rings, logs and comparison."""
     lines = [f"stage: visible={_is_seen(window.stage)}"]
     lines += [
         f"panel {panel}: {_place_of(widget, window)}"
@@ -26,6 +27,9 @@ def contents_of(window: MainWindow) -> str:
     for logs in window.findChildren(LogsView):
         if _is_seen(logs):
             lines += _log_lines(logs.table)
+    for diagrams in filter(_is_seen, window.findChildren(BranchDiagrams)):
+        scopes = (panel.places.diagram.scope for panel in diagrams.sheet.panels)
+        lines += (f"diagram: past={it.past} fork={it.fork} end={it.end.count}" for it in scopes)
     return "".join(f"{line}\n" for line in lines)
 
 
