@@ -63,7 +63,9 @@ def outcome_text(moment: Moment, violations: Sequence[Violation], leaderless_us:
         return f"{name} is violated: {harm}" if harm else f"{name} is violated."
     clauses = [_leaders(moment)]
     if leaderless_us >= ms(1):
-        clauses.append(f"the cluster had no working leader for {duration_words(leaderless_us)}")
+        clauses.append(
+            f"since the fork, {duration_words(leaderless_us)} passed without a working leader"
+        )
     if waiting := _waiting(moment):
         clauses.append(waiting)
     return shown_text(capitalized(say("{clauses}.", clauses=joined("; ", clauses))), moment)

@@ -216,7 +216,7 @@ class CompareView(QWidget):
         cursor = beside.cursor(side)
         end, texts = cursor.moment, [_note(cursor, beside.move_times)]
         if not _is_asking(beside):
-            texts += own_actions_text(beside.comparison, side, end), self._outcome(beside, side)
+            texts += self._outcome(beside, side), own_actions_text(beside.comparison, side, end)
         is_broken = harmful(cursor.violations) and not end.secrecy.hides_harm
         return DiagramScope(
             end,

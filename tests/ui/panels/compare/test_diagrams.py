@@ -32,9 +32,9 @@ def outcomes(person: Person) -> CompareView:
 
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     new, old = outcomes(person).scopes()
-    assert new.text == "Only here: S2 crashes. S1 is the leader of term 1."
-    assert old.text.startswith("Only here: S1 crashes. ")
-    assert "leader of term 2; the cluster had no working leader for" in old.text
+    assert new.text == "S1 is the leader of term 1. Only here: S2 crashes."
+    assert old.text.endswith(". Only here: S1 crashes.")
+    assert "leader of term 2; since the fork, " in old.text
 
 
 def test_undo_removes_the_button(person: Person) -> None:
@@ -44,7 +44,7 @@ def test_undo_removes_the_button(person: Person) -> None:
 
 def test_a_diagram_names_all_its_own_actions(person: Person) -> None:
     person.window.controller.dispatch(acts.Crash(3))
-    assert outcomes(person).scopes()[0].text.startswith("Only here: S2 crashes; S3 crashes.")
+    assert outcomes(person).scopes()[0].text.endswith("Only here: S2 crashes; S3 crashes.")
 
 
 def test_an_action_at_another_time_is_named_with_its_time(person: Person) -> None:
@@ -57,7 +57,7 @@ def test_an_action_at_another_time_is_named_with_its_time(person: Person) -> Non
 def test_the_outcome_names_a_waiting_client(person: Person) -> None:
     for action in (acts.Crash(3), acts.Crash(4), acts.Request("x=1")):
         person.window.controller.dispatch(action)
-    assert outcomes(person).scopes()[0].text.endswith("C1 waits for a response.")
+    assert "C1 waits for a response." in outcomes(person).scopes()[0].text
 
 
 def test_the_diagrams_begin_before_the_fork(person: Person) -> None:

@@ -108,8 +108,9 @@ class FrameDrawing(PanelDrawing):
         heading = sizes.words(_TIME).moved(0, y)._replace(x=0.4 * self._font)
         if not any(map(heading.touches, (*taken, *numbers))):
             yield self._text(_TIME, heading, theme.muted, -1)
-        if self._scope.changes and self.now.history.times.is_known:
-            yield from self._times(heading, y)
+        has_clock = self.now.history.times.is_known and not self.now.network.is_whiteboard
+        if has_clock and (self._scope.changes or self._scope.fork is not None):
+            yield from self._times(max((heading, *taken), key=lambda box: box.x + box.w), y)
 
     def _times(self, last: Box, y: float) -> Drawing:
         """Draw the time of each broadcast that has room to the right of the ``last`` text."""

@@ -73,7 +73,8 @@ def _legible(diagram: Diagram) -> dict[int, int]:
         counted = [arrow.end or 0 for arrow in own if arrow.goal in results]
         last = max([*requests, min(counted, default=max(arrow.end or 0 for arrow in own))])
         if busy_until <= origin and last <= following and len(requests) <= _MOST_OPEN:
-            legible[origin] = following
+            # Beside a branch in which a response is lost, one without an arrow would seem lost, too.
+            legible[origin] = following if diagram.scope.fork is None else NEVER
         busy_until = max([busy_until, *requests])
     return legible
 

@@ -133,6 +133,20 @@ class Placement:
             mark and mark.is_result for mark in marks
         )
 
+    def _is_among_responses(self, lost: MessageArrow) -> bool:
+        """Return whether a cross at the receiver could lie on the arrow of a response that has arrived."""
+        others = (arrow for it in self._stations.values() for arrow in it.station.outgoing)
+        return any(
+            it.is_response and it.fate == "arrived" and it.broadcast == lost.broadcast
+            for it in others
+        )
+
+    def _is_free(self, point: Point) -> bool:
+        """Return whether a cross at a point between two lanes covers no note."""
+        radius = CROSS_WIDTH * self.sizes.font / 2
+        notes = (box for it in self._stations.values() for box in it.notes.values())
+        return not any(map(Box.around(*point, radius, radius).touches, notes))
+
     def _path(self, arrow: MessageArrow) -> tuple[Point, ...]:
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
@@ -152,6 +166,9 @@ class Placement:
                 -CROSS_WIDTH * font if goal.station.mark and goal.station.mark.signs else first.w
             )
             tip = first.x + shift / 2, goal_y - _CROSS_DISTANCE * toward
+            early = tip[0], y + half
+            if arrow.is_response and self._is_among_responses(arrow) and self._is_free(early):
+                return (x, y), early
         elif goal.trunk is not None:
             tip = first.x, goal_y - 0.25 * toward
         else:
