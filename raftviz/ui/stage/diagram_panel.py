@@ -77,22 +77,19 @@ class RecentDiagram(View):
             self._drawn = None
             self.diagram.show_recent(DiagramScope(end, end.count), progress)
             self._reader.start(0)
-        elif not (session.is_time_moving and self._can_stay(end, index)):
+        elif not (session.is_time_moving and self._can_stay(end)):
             self._drawn, self._drawn_s = end, self._controller.clock()
             scope = recent_scope(end, session.violations, index)
             self.diagram.show_recent(attrs.evolve(scope, step=self._step(end)), NO_EVENTS)
 
-    def _can_stay(self, now: Moment, index: ChangeIndex) -> bool:
-        """Return whether the diagram shows the past of a moment, and is either fresh or complete."""
+    def _can_stay(self, now: Moment) -> bool:
+        """Return whether the diagram shows the past of a moment, and is fresh."""
         drawn = self._drawn
         if drawn is None or drawn.count > now.count:
             return False
         if (drawn.branch, drawn.secrecy) != (now.branch, now.secrecy):
             return False
-        if self._controller.clock() - self._drawn_s < STEADY_S:
-            return True
-        has_news = index.last(1, now.count) != index.last(1, drawn.count)
-        return not (has_news or self.diagram.has_flying_message)
+        return self._controller.clock() - self._drawn_s < STEADY_S
 
     def _step(self, end: Moment) -> tuple[int, ...]:
         """Return the events that the headline tells. A disk write has the mark of its cause."""

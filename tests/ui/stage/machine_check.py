@@ -73,7 +73,10 @@ def _state_faults(card, host, grid, effects, seats):
             true = values
         older = len(true) - len(shown)
         has_column = len(values) >= min(seats, default=1)
-        if (
+        if values and not has_column:
+            if texts != [f"{len(values)} sold"]:
+                yield "values", texts
+        elif (
             bool(shown) != has_column
             or ("…" in texts) != bool(older)
             or not all(map(_says, shown, true[older:]))

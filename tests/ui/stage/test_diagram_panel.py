@@ -106,6 +106,18 @@ def test_the_diagram_stays_for_a_while_during_playback(person, monkeypatch, pass
     assert (scope_of(view).end.count == count) is stays
 
 
+def test_a_silence_grows_during_playback(person, monkeypatch):
+    controller = person.window.controller
+    monkeypatch.setattr(controller, "clock", lambda: 0.0)
+    person.session.advance_to(ms(2000))
+    view = opened(person)
+    person.session.playback.speed, person.session.playback.playing = Fraction(1), True
+    monkeypatch.setattr(controller, "clock", lambda: STEADY_S)
+    person.session.advance_to(ms(3000))
+    controller.refresh()
+    assert scope_of(view).end.time_us == ms(3000)
+
+
 def test_the_timeline_opens_on_simulated_time(shared_window):
     session = Session.of_settings(Settings(seed=4))
     session.advance_to(ms(230))

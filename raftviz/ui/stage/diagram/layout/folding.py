@@ -88,7 +88,8 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
     for station in _stations(diagram, opened, is_tight=is_tight):
         (number, lane), arrow = station.spot, station.incoming
         is_plain = station.is_plain and number not in (scope.focus, scope.awaited)
-        if not is_plain or section != scope.section_of(number):
+        passes_fork = comb and comb[0].spot[0] < (scope.fork or 0) <= number
+        if not is_plain or passes_fork or section != scope.section_of(number):
             comb, passed, section = [station], set(), scope.section_of(number)
             columns.append(comb)
             continue

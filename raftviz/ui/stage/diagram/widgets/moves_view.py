@@ -85,11 +85,6 @@ class MovesView(DiagramView):
             self.update()
 
     @property
-    def has_flying_message(self) -> bool:
-        """Whether a drawn message is still on its way."""
-        return any(arrow.fate == "flying" for draft in self._drafts for arrow in draft.arrows)
-
-    @property
     def sheet(self) -> DiagramSheet | None:
         """The diagram of the moves that fit into the widget's present size."""
         room = self.width() - self._bar.sizeHint().width(), self._row_top, self._sizes
