@@ -1,5 +1,7 @@
 """The play bar below the stage: step, play, the slider, the time, the speed and the drawer's button."""
 
+from weakref import WeakSet
+
 from PySide6.QtCore import QEvent, QSize
 from PySide6.QtWidgets import QFrame, QSizePolicy, QToolButton, QWidget
 
@@ -56,7 +58,7 @@ class PlayBar(QFrame):
         )
         self.outcomes.setProperty("tool", "true")
         self.outcomes.hide()
-        self._new_branch: Branch | None = None
+        self._uncompared = WeakSet[Branch]()
         self.time = state_buttons.TimeButton(actions[id_] for id_ in _TIME_MENU)
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
@@ -92,16 +94,16 @@ class PlayBar(QFrame):
     def show_session(self, session: Session) -> None:
         """Show the current time and event. For a real cluster, also show how old the displayed state is."""
         self.time.show_session(session)
-        if session.branch is not self._new_branch or self._context.controller.comparing.beside:
-            self._new_branch = None
-            self.outcomes.hide()
+        if self._context.controller.comparing.beside:
+            self._uncompared.discard(session.branch)
+        self.outcomes.setVisible(session.branch in self._uncompared)
         self.present.show_session(session)
         if self.time.isHidden() != _hides_time(session):
             self._fit()
 
     def offer_outcomes(self) -> None:
-        """Offer a comparison with the old branch, until the user compares or leaves the current one."""
-        self._new_branch = self._context.controller.session.branch
+        """Offer a comparison on the current branch, until the user has compared it."""
+        self._uncompared.add(self._context.controller.session.branch)
         self.outcomes.show()
 
     def show_time(self, session: Session) -> None:
