@@ -118,16 +118,16 @@ class AnswerDraft(DiagramDraft):
         """Yield the ``received`` messages, the news that cited events send, and what cited results count."""
         messages = self._messages
         results = {at for at in self._cited if (mark := self._mark_of(at)) and mark.is_result}
-        senders = self._cited - results
+        senders = {at for at in self._cited - results if not self._branch[at].has(SEND_HEARTBEAT)}
         counted_at = {broadcast_of(self.scope.end, at): at for at in sorted(results)}
         for request in messages.openers:
             broadcast = self._decision(request)
             for flight in (request, *messages.responses(request)):
-                origin, message = self._decision(flight), flight.message
+                origin = broadcast if flight is request else self._decision(flight)
+                message = flight.message
                 end = messages.endings.get(flight.id, NEVER)
                 is_heartbeat = isinstance(message, AppendEntriesRequest) and not message.entries
-                is_repeat = is_heartbeat or self._branch[origin].has(SEND_HEARTBEAT)
-                is_news = origin in senders and end < self._last and not is_repeat
+                is_news = origin in senders and end < self._last and not is_heartbeat
                 if (
                     (flight.id in received or is_news or end < counted_at.get(broadcast, 0))
                     and self._lanes >= {flight.source, flight.target}
