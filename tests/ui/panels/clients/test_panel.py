@@ -1,7 +1,6 @@
 """The clients panel in the window."""
 
 import pytest
-from tests.core.sim.whiteboards import play
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QWheelEvent
 from PySide6.QtTest import QTest
@@ -16,6 +15,7 @@ from raftviz.ui.base.layout_names import LESSON
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.clients.model import ChartOperation
 from raftviz.ui.panels.clients.panel import ClientsChart, ClientsView
+from tests.core.sim.whiteboards import play
 from tests.ui.user import Person, SharedWindow
 
 LEFT = Qt.MouseButton.LeftButton
