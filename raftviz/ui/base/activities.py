@@ -133,15 +133,16 @@ class Activities(QObject):
     @contextmanager
     def within(self, occupation: Occupation | None = None) -> Iterator[None]:
         """Let a block open sessions for an occupation, by default the current one. Suspend any other."""
-        if occupation is not None:
-            if occupation != self._begun:
-                self._suspend(occupation.activity)
-            self.adopt(occupation)
-        before, self._is_continuing = self._is_continuing, True
-        try:
-            yield
-        finally:
-            self._is_continuing = before
+        with self._context.actions.batch():
+            if occupation is not None:
+                if occupation != self._begun:
+                    self._suspend(occupation.activity)
+                self.adopt(occupation)
+            before, self._is_continuing = self._is_continuing, True
+            try:
+                yield
+            finally:
+                self._is_continuing = before
 
     def begin(self, occupation: Occupation) -> None:
         """Begin an occupation on a new cluster. A run that cannot be kept, such as a real cluster, stays open."""

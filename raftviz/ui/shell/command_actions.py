@@ -71,13 +71,14 @@ class CommandActions:
                 self.run(command.id)
 
     def _run(self, command: WindowCommand) -> None:
-        self._context.get(CommandFeedback).run(command)
-        self.update()
+        with self._context.actions.batch():
+            self._context.get(CommandFeedback).run(command)
+            self._context.update_actions()
 
-    def update(self) -> None:
-        """Update the texts and check marks of all menu entries, and enable or disable them."""
+    def update(self, commands: set[str]) -> None:
+        """Update the texts and check marks of these commands, and enable or disable them."""
         is_deciding = self._context.controller.session.spoilers.secrecy.hides_cluster
-        for command in _CONDITIONAL:
+        for command in (command for command in _CONDITIONAL if command.id in commands):
             action = self._context.actions[command.id]
             obstacle = self._obstacle(command, is_deciding=is_deciding)
             action.setEnabled(not obstacle)

@@ -16,6 +16,7 @@ from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.menu_keys import keep_for_text
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
+from raftviz.ui.base.session.action_table import ActionTable
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
@@ -66,8 +67,8 @@ class MainWindow(WindowParts):
         self.controller, preferred = controller, self.preferences
         controller.setParent(self)
         controller.add_view(self)
-        self.command_actions = create_actions(self)
-        context = AppContext(controller, preferred, self.command_actions, self.update_actions, self)
+        self.command_actions = ActionTable(create_actions(self), self._refresh_actions, self)
+        context = AppContext(controller, preferred, self.command_actions, self)
         self._commands = CommandActions(context)
         self.create_widgets(context)
         self._lay_out()
@@ -229,7 +230,10 @@ class MainWindow(WindowParts):
 
     def update_actions(self) -> None:
         """Enable the menu entries of all commands that can run now, and disable the others."""
-        self._commands.update()
+        self.command_actions.update()
+
+    def _refresh_actions(self, commands: set[str]) -> None:
+        self._commands.update(commands)
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

@@ -3,17 +3,17 @@
 With this module, commands and controllers do not need to import the main window.
 """
 
-from collections.abc import Callable, Generator, Mapping
+from collections.abc import Callable, Generator
 from pathlib import Path
 from typing import Any, TypeVar, overload
 
 import attrs
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId, panel_for
 from raftviz.ui.base.preferences import Preferences
+from raftviz.ui.base.session.action_table import ActionTable
 from raftviz.ui.base.session.arrangement import Arrangement
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.modes import Modes
@@ -33,12 +33,8 @@ class AppContext:
 
     controller: SessionController
     preferences: Preferences
-    actions: Mapping[str, QAction]
+    actions: ActionTable
     """The menu entries of all commands, by command id."""
-    update_actions: Callable[[], None]
-    """A function that enables and disables menu entries. Call it after a change that affects which
-    commands can run.
-    """
     window: QMainWindow
     """The parent window for dialogs."""
     arrangement: Arrangement = attrs.field(factory=Arrangement, init=False)
@@ -55,6 +51,10 @@ class AppContext:
     """Functions that remove what covers the panels, such as the home page. They get the panel's id."""
     _saved: list[Path] = attrs.field(factory=list, init=False)
     _registered: dict[type, object] = attrs.field(factory=dict, init=False)
+
+    def update_actions(self) -> None:
+        """Update the menu entries. Call this after a change that affects which commands can run."""
+        self.actions.update()
 
     def open_dialog(self, dialog: QDialog) -> None:
         """Show a dialog and delete it after it is closed."""
