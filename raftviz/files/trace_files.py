@@ -21,6 +21,7 @@ from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError, path_exists
 from raftviz.system.atomic_write import atomic_file
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.text_file import encoded_lines
 
 _AT_A_TIME = 200
@@ -129,8 +130,7 @@ class RecordingOpening:
 
 
 def open_recording(name: str) -> Session:
-    """Open a recording without showing progress. Raises UnreadableError."""
+    """Open a recording. If this takes long, show a progress bar in the terminal. Raises UnreadableError."""
     opening = RecordingOpening(name)
-    for _ in opening.working():
-        pass
+    run_with_progress("Opening", opening)
     return opening.session

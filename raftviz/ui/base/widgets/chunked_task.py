@@ -127,6 +127,7 @@ class ChunkedTask(QObject):
         """Stop the task, because the user cancelled it."""
         if self._box is not None:  # ``_end`` closes the dialog, and this emits the signals again
             self._end()
+            self._steps.close()  # The task removes its partial files, and ends its processes.
             self._cancelled()
 
     def _close_steps(self) -> None:

@@ -10,10 +10,9 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.branch_tree import nearest_branches
 from raftviz.core.session.selection import PickedEvent
-from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
-from raftviz.files.scenario_files import UnreadableError, read_scenario
-from raftviz.system.input_errors import ScriptError
+from raftviz.files.scenario_files import UnreadableError, read_text
+from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -117,12 +116,16 @@ class CompareController(QObject):
 
         If the file cannot be read, show an error.
         """
+        from raftviz.files.session_file import SessionLoader
+
         try:
-            session = Session.of_scenario(read_scenario(path))
-        except (UnreadableError, ScriptError) as error:
+            loader = SessionLoader(read_text(path))
+        except UnreadableError as error:
             self._controller.show_open_failure(f"The file was not opened: {error}.")
             return
-        self._comparing.start(session.branch, session)
+        self._context.get(SessionOpener).read(
+            loader, path, lambda: self._comparing.start(loader.session.branch, loader.session)
+        )
 
     def _changed(self) -> None:
         beside = self._comparing.beside

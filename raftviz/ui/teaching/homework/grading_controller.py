@@ -50,16 +50,15 @@ class GradingController(QObject):
 
     def grade(self, job: GradingJob) -> None:
         """Grade the files with a progress dialog, and then show the grades."""
-        self._roster, working = None, job.grading(self._replays)
+        self._roster = None
 
         def cancel() -> None:
-            working.close()  # The worker processes end after the few files that they already have.
             self._close_grades()
             self._context.controller.show_status("You canceled the grading.")
 
         self._context.run_task(
             "Grading the homework …",
-            working,
+            job.grading(self._replays),
             done=partial(self._show_job, job),
             cancelled=cancel,
             failed=self._fail,
