@@ -83,7 +83,7 @@ def as_json(outcome: ScenarioResult, violations: list[Violation]) -> dict[str, A
     return {
         **({"variants": list(on)} if on else {}),
         "time_ms": in_ms(outcome.end_us),
-        "events": sum(len(branch) - branch.fork for branch in history.branches),
+        "events": history.event_count,
         "trace_hash": trace_hash(history),
         "servers": [server_as_json(host) for host in _hosts(history, root)],
         "other_branches": [

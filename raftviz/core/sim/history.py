@@ -527,6 +527,11 @@ class History:
         self.branches.append(branch)
         return branch
 
+    @property
+    def event_count(self) -> int:
+        """The number of events on all branches. An event that several branches share counts once."""
+        return sum(len(branch) - branch.fork for branch in self.branches)
+
     @cached_property
     def cluster(self) -> Cluster:
         """The cluster of the settings, which the stage needs several times after each event."""

@@ -223,6 +223,12 @@ class Activities(QObject):
         if self._begun.activity in activities:
             self._begun = Occupation(self._begun.activity)
 
+    def forget_run(self, session: Session) -> None:
+        """Offer no way back to a suspended run, so that its memory can be freed."""
+        self.suspended = [
+            left for left in self.suspended if not (left.run and left.run.session is session)
+        ]
+
     def forget(self, *activities: Activity) -> None:
         """Offer no way back to the suspended occupations with these activities."""
         self.suspended = [

@@ -119,6 +119,7 @@ class MainWindow(WindowParts):
         from raftviz.ui.shell.command_table import COMMANDS
         from raftviz.ui.shell.layouts import Layouts
         from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
+        from raftviz.ui.shell.run_limit import RunLimit
         from raftviz.ui.teaching.classes.commands import restore_draft
         from raftviz.ui.teaching.classes.plans import ClassPlans
         from raftviz.ui.teaching.home.controller import HomeController
@@ -154,6 +155,7 @@ class MainWindow(WindowParts):
         self.recent = register(RecentMenu(self.filing, self.opener, preferred, self.menu_bar))
         self.home = register(HomeController(context))
         self.filing.draft_found.connect(self.home.leave)
+        RunLimit(context)
 
     def _connect_controllers(self) -> None:
         from raftviz.ui.panels.selection.commands import open_position

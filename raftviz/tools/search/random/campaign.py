@@ -244,7 +244,7 @@ def outcome_of(seed: int, events: int) -> SeedOutcome:
     """Simulate the run with this seed in a worker process, and return only the most important results."""
     run = run_seed(seed, events)
     names = tuple(dict.fromkeys(violation.property.name for violation in run.violations))
-    count = sum(len(branch) - branch.fork for branch in run.history.branches)
+    count = run.history.event_count
     return SeedOutcome(seed, count, names, extensions_used(run.history.root.records()))
 
 

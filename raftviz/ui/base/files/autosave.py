@@ -138,7 +138,7 @@ class AutosaveController(QObject, SessionCopies):
     def _state(self) -> object:
         """Return a value that changes whenever the session changes. The copy is then outdated."""
         session = self._filing.session
-        events = sum(len(branch) - branch.fork for branch in session.history.branches)
+        events = session.history.event_count
         comparison = session.compared, session.is_right
         return session, self._filing.edits, session.cursor, comparison, events, self._draft_text()
 

@@ -251,6 +251,8 @@ class SessionController(SessionSelector):
         # Clear the undo stack without emitting ``edited``, because the new session was not edited.
         with QSignalBlocker(self._undo_stack):
             self._undo_stack.clear()
+        self._paused_at = None
+        self._explained.forget_points()
         self._listed.cache_clear()
         self._listed_in_past.cache_clear()
         self.selected, self._selected_on = None, session.branch

@@ -198,6 +198,10 @@ class ExplainedEventFollower(QObject):
         else:
             session.milestones.read_on(session.branch)
 
+    def forget_points(self) -> None:
+        """Clear the cache, which would keep a closed run in memory."""
+        self._worded_point.cache_clear()
+
     def stop(self) -> None:
         """Stop reading in the background."""
         self._reader.stop()
