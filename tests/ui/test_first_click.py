@@ -39,3 +39,13 @@ def loaded(tmp_path_factory: pytest.TempPathFactory) -> list[str]:
 )
 def test_the_first_click_does_not_wait_for_a_large_module(loaded: list[str], module: str) -> None:
     assert module not in loaded
+
+
+@pytest.mark.long
+def test_the_search_and_the_sliders_do_not_import_the_library_for_plots() -> None:
+    code = (
+        "import sys, raftviz.ui.shell.palette.dialog, raftviz.ui.tools.experiments.study_page,"
+        "raftviz.ui.teaching.lessons.column.step_sliders; print(*sys.modules)"
+    )
+    modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
+    assert "pyqtgraph" not in modules

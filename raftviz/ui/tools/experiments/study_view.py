@@ -16,7 +16,6 @@ from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
 from raftviz.ui.tools.experiments.study_controller import StudyController
-from raftviz.ui.tools.experiments.study_curve import StudyCurve
 
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
@@ -139,9 +138,13 @@ class StudyView(QWidget):
             margins=0,
             spacing=4,
         )
-        self.curve = StudyCurve(controller) if study.seeds and study.sliders else None
-        if self.curve is not None and places_curve:
-            add_items(column, (self.curve, 50), self.curve.caption)
+        self.curve = None
+        if study.seeds and study.sliders:
+            from raftviz.ui.tools.experiments.study_curve import StudyCurve  # noqa: PLC0415 - pyqtgraph loads slowly
+
+            self.curve = StudyCurve(controller)
+            if places_curve:
+                add_items(column, (self.curve, 50), self.curve.caption)
         column.addStretch(0)
         for timeline in (self.kept, self.timeline):
             timeline.open_wanted.connect(self.open_wanted)
