@@ -17,6 +17,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.units import ms
+from raftviz.ui.panels.plots.data_series import PLOTS
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.caption.widget import Caption
@@ -165,7 +166,7 @@ def drawer_content(panel: str, view: QWidget) -> object:
     if panel == "plots":
         return {
             (at, name): (np.nan_to_num(line, nan=-1).tolist(), plot._lines[name].zValue())
-            for at, plot in enumerate(view.canvas.panels)
+            for at, plot in view.canvas.panels.items()
             for name, line in plot.data.items()
             if plot.cell.isVisible()
         }
@@ -263,7 +264,7 @@ def test_the_plots_show_a_server_that_was_selected_before_they_opened(qtbot) -> 
     with open_window(qtbot, session_of("3", "timeout S1")) as person:
         person.window.controller.select(PickedServer(2))
         person.window.context.show_panel("plots")
-        assert person.window.panels["plots"].view.canvas.panels[0]._lines[2].zValue() == 1
+        assert person.window.panels["plots"].view.canvas.panels[PLOTS[0]]._lines[2].zValue() == 1
 
 
 def test_the_plots_reach_the_displayed_time_between_two_events(shared_window) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from itertools import compress
+from statistics import median
 
 import attrs
 import numpy as np
@@ -388,11 +389,12 @@ def outliers(
     A point has a time, a value, and whether it is above the other lines.
     """
     times = np.linspace(*span_ms, 100)[5:-5]
-    values = np.ma.masked_invalid(
+    values = np.array(
         [np.interp(times, x, y, left=np.nan, right=np.nan) for x, y in lines.values()]
     )
-    usual = np.ma.median(values, axis=0)  # type: ignore[no-untyped-call]
-    distances = np.abs(values - usual).filled(0)
+    # The medians of numpy would import its masked arrays, which takes longer than drawing the plots.
+    usual = np.array([median(column[np.isfinite(column)].tolist() or [0]) for column in values.T])
+    distances = np.where(np.isfinite(values), np.abs(values - usual), 0)
     points: dict[tuple[float, float, bool], list[int]] = {}
     for own, distance in zip(values, distances, strict=True):
         far = np.flatnonzero(distance > max(height / 12, 0.75 * distance.max()))
@@ -401,7 +403,7 @@ def outliers(
         at = far[len(far) // 2]
         x, y = float(times[at]), float(own[at])
         if all(abs(x - a) > np.ptp(times) / 4 or abs(y - b) > height / 6 for a, b, _ in points):
-            is_here = (values[:, at] == y).filled(fill_value=False)
+            is_here = values[:, at] == y
             points[x, y, bool(y > usual[at])] = list(compress(lines, is_here))
     return points
 

@@ -75,9 +75,8 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window: VisibleTimeRange | None = None
         self.shown: dict[Plot, Panel] = {}
         self._pressed = False
-        self.panels = [Panel(plot) for plot in PLOTS]
-        for panel in self.panels:
-            panel.cell.setParentItem(self.ci)
+        self.panels: dict[Plot, Panel] = {}
+        """Each plot is created when it is first shown."""
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setAccessibleName(panel_title("plots"))
         self.setToolTip(HINT)
@@ -89,8 +88,12 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         """Show only these plots."""
         if set(plots) == set(self.shown):
             return
-        self.shown = {panel.plot: panel for panel in self.panels if panel.plot in plots}
-        for panel in self.panels:
+        for plot in plots:
+            if plot not in self.panels:
+                self.panels[plot] = Panel(plot)
+                self.panels[plot].cell.setParentItem(self.ci)
+        self.shown = {plot: self.panels[plot] for plot in PLOTS if plot in plots}
+        for panel in self.panels.values():
             panel.clear()
             panel.cell.setVisible(panel.plot in plots)
         self._style_plots()
@@ -210,13 +213,13 @@ class PlotGrid(pg.GraphicsLayoutWidget):
 
     # Handle mouse and keyboard input
 
-    def _panel_at(self, at: QPointF) -> tuple[int, float] | None:
-        """Return the number of the plot at a position, and the time in µs at this position."""
+    def _panel_at(self, at: QPointF) -> tuple[Plot, float] | None:
+        """Return the plot at a position, and the time in µs at this position."""
         scene = self.mapToScene(at.toPoint())
-        for number, panel in enumerate(self.panels):
+        for plot, panel in self.shown.items():
             time_ms = panel.time_at(scene)
-            if time_ms is not None and panel.plot in self.shown:
-                return number, time_ms * 1_000
+            if time_ms is not None:
+                return plot, time_ms * 1_000
         return None
 
     @guarded

@@ -12,7 +12,7 @@ import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QImage, QWheelEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QFileDialog
+from PySide6.QtWidgets import QApplication, QFileDialog, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -60,7 +60,7 @@ def points(plot: Panel) -> int:
 
 def spot(person: Person, plot: int, time_ms: float) -> QPoint:
     """Return a position in a plot, in coordinates of the canvas's viewport."""
-    box = canvas(person).panels[plot].box
+    box = canvas(person).panels[PLOTS[plot]].box
     low, high = box.viewRange()[1]
     scene = box.mapViewToScene(QPointF(time_ms, (low + high) / 2))
     return QPoint(canvas(person).mapFromScene(scene))
@@ -104,7 +104,7 @@ def test_a_click_goes_to_that_time(person: Person) -> None:
     QTest.mouseClick(canvas(person).viewport(), LEFT, pos=spot(person, 1, 800))
 
     assert person.session.time_us == pytest.approx(ms(800), abs=ms(15))
-    assert canvas(person).panels[1].cursor.value() == pytest.approx(800, abs=15)
+    assert canvas(person).panels[PLOTS[1]].cursor.value() == pytest.approx(800, abs=15)
 
 
 @pytest.mark.slow
@@ -156,7 +156,7 @@ def test_the_lines_of_servers_are_gray_because_colors_mean_terms(person: Person)
 
 
 def colors(person: Person) -> dict[int, str]:
-    lines = canvas(person).panels[0]._lines
+    lines = canvas(person).panels[PLOTS[0]]._lines
     return {server: line.opts["pen"].color().name() for server, line in lines.items()}
 
 
@@ -178,7 +178,7 @@ def test_the_line_of_a_crashed_server_ends(person: Person) -> None:
     person.press("F6")
     person.session.dispatch(Crash(2))
     played(person)
-    lines = canvas(person).panels[0].data
+    lines = canvas(person).panels[PLOTS[0]].data
 
     assert [server for server, (_, y) in lines.items() if np.isnan(y[-1])] == [2]
 
@@ -198,7 +198,7 @@ def test_the_tooltip_of_the_commit_rate_has_the_plotted_value(person: Person) ->
     person.press("F6")
     view(person).choose(PLOTS[5:])
     played(person)
-    _, rates = canvas(person).panels[5].data[0]
+    _, rates = canvas(person).panels[PLOTS[5]].data[0]
 
     assert f"{rates[-1]:.1f}" in canvas(person).words_at(QPointF(spot(person, 5, 2_100)))
 
@@ -225,13 +225,13 @@ def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
 def test_lines_grow_during_playback(person: Person) -> None:
     person.press("F6")
     played(person)
-    before = points(canvas(person).panels[1])
+    before = points(canvas(person).panels[PLOTS[1]])
     person.press("Space")
     person.wait(4.0, frames=40)
     person.press("Space")
     person.press("Alt+Shift+Right")
 
-    assert points(canvas(person).panels[1]) > before
+    assert points(canvas(person).panels[PLOTS[1]]) > before
 
 
 @pytest.mark.slow
@@ -333,13 +333,13 @@ def test_all_plots_fit_into_the_panel(person: Person) -> None:
     played(person)
     view(person).choose(PLOTS[3:])
     QApplication.processEvents()
-    last = canvas(person).panels[-1].box.sceneBoundingRect()
+    last = canvas(person).panels[PLOTS[-1]].box.sceneBoundingRect()
     assert last.right() <= canvas(person).viewport().width()
 
 
 def test_no_axis_has_a_negative_label(person: Person) -> None:
     person.window.context.show_panel("plots")
-    axis = canvas(person).panels[-1]._axis
+    axis = canvas(person).panels[PLOTS[-1]]._axis
     assert axis.tickStrings([-0.1, 0.0, 0.1], 1, 0.1) == ["", "0", "0.1"]
 
 
@@ -348,3 +348,11 @@ def test_a_narrow_time_axis_has_one_label_near_its_middle(qtbot: QtBot) -> None:
     ((_, values),) = panel._time.tickValues(0, 55_000, 10)
 
     assert values == [30_000]
+
+
+@pytest.mark.slow
+def test_only_the_shown_plots_are_created(qtbot: QtBot, shared_plots: None) -> None:
+    qtbot.addWidget(buttons := QWidget())
+    qtbot.addWidget(grid := PlotGrid(buttons))
+    grid.show_plots(PLOTS[:2])
+    assert len(grid.panels) == 2
