@@ -42,9 +42,16 @@ def test_the_first_click_does_not_wait_for_a_large_module(loaded: list[str], mod
 
 
 @pytest.mark.long
+def test_the_search_does_not_import_the_slides() -> None:
+    code = "import sys, raftviz.ui.shell.palette.dialog; print(*sys.modules)"
+    modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
+    assert "raftviz.ui.teaching.classes.slide_show" not in modules
+
+
+@pytest.mark.long
 def test_the_search_and_the_sliders_do_not_import_the_library_for_plots() -> None:
     code = (
-        "import sys, raftviz.ui.shell.palette.dialog, raftviz.ui.tools.experiments.study_page,"
+        "import sys, raftviz.ui.shell.palette.answer_runs, raftviz.ui.tools.experiments.study_page,"
         "raftviz.ui.teaching.lessons.column.step_sliders; print(*sys.modules)"
     )
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()

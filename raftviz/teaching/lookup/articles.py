@@ -51,8 +51,8 @@ class Article:
     """Words that lead to the article, but that no result shows."""
     sections: tuple[Section, ...] = ()
     """The rest of the answer, after ``text``."""
-    example: "Article | None" = None
-    """The lesson that teaches a word."""
+    example: "Article | None" = attrs.field(default=None, eq=False)
+    """The lesson that teaches a word. The search lists a word before it has read the lessons."""
 
     @property
     def run(self) -> "Article | None":
@@ -74,10 +74,10 @@ def question_articles() -> Iterator[Article]:
 
 def glossary_articles(lessons: Sequence[Lesson] = ()) -> Iterator[Article]:
     """Yield the entries of the glossary, each with the first of the lessons that teaches it."""
+    teaching = {entry_of(goal): lesson for lesson in reversed(lessons) for goal in lesson.goals}
     for entry in GLOSSARY:
         names = entry.word, *entry.forms, *entry.search_words
-        teaching = (lesson for lesson in lessons if entry in map(entry_of, lesson.goals))
-        example = next((lesson_article(lesson, hides_summary=True) for lesson in teaching), None)
+        example = lesson_article(teaching[entry], hides_summary=True) if entry in teaching else None
         word, unshown = entry.word, " ".join(entry.search_words)
         text = plain_meaning(entry)
         yield Article("Glossary", word, word, text, names, unshown, example=example)
@@ -113,11 +113,14 @@ def _bug_article(variant: Variant) -> Article:
 
 def scenario_articles() -> Iterator[Article]:
     """Yield the scenarios that come with raftviz, each with the comment at its beginning."""
-    for name, path in shipped_scenarios().items():
-        file = str(path)
-        comment = takewhile(lambda line: line.startswith("#"), read_text(file).splitlines())
-        text = " ".join(line.lstrip("# ") for line in comment)
-        yield Article("Scenario", file, read_scenario(file).title, text, (name,))
+    return (_scenario_article(name, str(path)) for name, path in shipped_scenarios().items())
+
+
+@cache
+def _scenario_article(name: str, file: str) -> Article:
+    comment = takewhile(lambda line: line.startswith("#"), read_text(file).splitlines())
+    text = " ".join(line.lstrip("# ") for line in comment)
+    return Article("Scenario", file, read_scenario(file).title, text, (name,))
 
 
 def lesson_article(lesson: Lesson, *, hides_summary: bool) -> Article:

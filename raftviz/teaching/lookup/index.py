@@ -7,9 +7,10 @@ An article scores for its whole text, and for the best of its titles, such as th
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from difflib import get_close_matches
 from functools import cache
+from itertools import chain
 
 from raftviz.system.sqlite_connection import connect
 from raftviz.teaching.lookup.articles import GROUPS, Article
@@ -21,48 +22,93 @@ _ENOUGH_WORDS = 3
 """A good match has most of the typed words. For a question, this number is always enough."""
 
 
+class _ArticleTable:
+    """The articles of one kind. The other fields refer to an article by its position in ``articles``."""
+
+    def __init__(self) -> None:
+        self.articles: list[Article] = []
+        self.rows: list[tuple[int, bool]] = []
+        """The article of each row, and whether the row has its whole text instead of a title."""
+        self.named: defaultdict[str, list[int]] = defaultdict(list)
+        self.titled: defaultdict[str, list[int]] = defaultdict(list)
+
+    def article_of(self, row: int) -> Article:
+        """Return the article to which a row of the database belongs."""
+        return self.articles[self.rows[row][0]]
+
+
 class ArticleIndex:
     """The searchable words of articles. Raises sqlite3.OperationalError if SQLite lacks FTS5."""
 
     def __init__(self) -> None:
-        self._rows: list[tuple[Article, bool]] = []
-        """The article of each row, and whether the row has its whole text instead of a title."""
-        self._named: defaultdict[str, list[Article]] = defaultdict(list)
-        self._titled: defaultdict[str, list[Article]] = defaultdict(list)
+        self._tables = {kind: _ArticleTable() for kind in GROUPS}
+        self._searched: dict[str, _ArticleTable] = {}
+        """The tables that are not hidden."""
         self._spellings: dict[str, str] = {}
         """The words of names that users can type in one piece, such as “commitindex”."""
+        self._split, self._row_texts = cache(split_words), cache(self._tokenize)
         self._tokens = cache(self._with_synonyms)
         self._database = database = connect(":memory:", timeout_s=0)
         for table in ("synonyms", *GROUPS):
             database.execute(f'CREATE VIRTUAL TABLE "{table}" USING fts5(text, tokenize=porter)')
-        database.executemany("INSERT INTO synonyms VALUES (?)", zip(SYNONYMS.split(";")))
+        self._replace_rows("synonyms", SYNONYMS.split(";"))
 
     def close(self) -> None:
         """Free the memory of the database."""
         self._database.close()
 
-    def add(self, articles: Iterable[Article]) -> None:
-        """Make articles searchable."""
-        for article in articles:
-            self._titled[title_key(article.title)].append(article)
-            for words in map(split_words, article.names):
-                self._named["".join(words)].append(article)
-                if article.kind == "Guide":
-                    self._titled[title_key(" ".join(words))].append(article)
-                if article.kind == "Glossary":
-                    self._spellings.setdefault("".join(words), " ".join(words))
-            texts = article.title, article.unshown, article.text, *dict(article.sections).values()
-            self._add_row(article, " ".join(texts), is_whole=True)
-            for title in dict.fromkeys((article.title, *article.names)):
-                self._add_row(article, title, is_whole=False)
+    def hide_all(self) -> None:
+        """Find no article until it is added again, which costs little if it has not changed."""
+        self._searched.clear()
 
-    def _add_row(self, article: Article, text: str, *, is_whole: bool) -> None:
-        tokens = (
-            token for word in without_fillers(split_words(text)) for token in self._tokens(word)
-        )
-        insert = f'INSERT INTO "{article.kind}"(rowid, text) VALUES (?, ?)'
-        self._database.execute(insert, (len(self._rows), " ".join(tokens)))
-        self._rows.append((article, is_whole))
+    def add(self, articles: Iterable[Article]) -> None:
+        """Make articles searchable. They replace all earlier articles of their kinds."""
+        for _ in self.adding(articles):
+            pass
+
+    def adding(self, articles: Iterable[Article]) -> Iterator[None]:
+        """Do the work of ``add`` in short steps. The caller can abandon it after any step."""
+        by_kind: defaultdict[str, list[Article]] = defaultdict(list)
+        for article in articles:
+            by_kind[article.kind].append(article)
+            self._row_texts(article)  # fills the cache for ``_write_table``
+            yield
+        for kind, listed in by_kind.items():
+            if listed != self._tables[kind].articles:
+                self._tables[kind] = self._write_table(kind, listed)
+            self._searched[kind] = self._tables[kind]
+            self._searched[kind].articles = listed  # Equal articles can have different examples.
+
+    def _write_table(self, kind: str, articles: list[Article]) -> _ArticleTable:
+        table = _ArticleTable()
+        for at, article in enumerate(articles):
+            table.titled[title_key(article.title)].append(at)
+            for words in map(self._split, article.names):
+                table.named["".join(words)].append(at)
+                if kind == "Guide":
+                    table.titled[title_key(" ".join(words))].append(at)
+                if kind == "Glossary":
+                    self._spellings.setdefault("".join(words), " ".join(words))
+            table.rows += ((at, row == 0) for row in range(len(self._row_texts(article))))
+        self._replace_rows(kind, chain.from_iterable(map(self._row_texts, articles)))
+        return table
+
+    def _replace_rows(self, table: str, texts: Iterable[str]) -> None:
+        """Use one transaction, because each one adds a segment that all queries must read."""
+        insert = f'INSERT INTO "{table}"(rowid, text) VALUES (?, ?)'
+        with self._database as database:
+            database.execute("BEGIN")
+            database.execute(f'DELETE FROM "{table}"')
+            database.executemany(insert, enumerate(texts))
+
+    def _tokenize(self, article: Article) -> list[str]:
+        """Return the tokens of the whole text, and those of each title."""
+        texts = article.title, article.unshown, article.text, *dict(article.sections).values()
+        titles = dict.fromkeys((article.title, *article.names))
+        return [
+            " ".join(chain.from_iterable(map(self._tokens, without_fillers(words))))
+            for words in (split_words(" ".join(texts)), *map(self._split, titles))
+        ]
 
     def search(self, typed: str) -> list[Article]:
         """Return the articles with this name, the nearest questions and the other good matches, by kind.
@@ -75,7 +121,7 @@ class ArticleIndex:
         queries = self._queries(words)
         known = {word: query for word, query in queries.items() if self._knows(query)}
         names = map("".join, (words, without_fillers(words), known))
-        found = [*next(filter(None, map(self._named.get, names)), ())]
+        found = [*next(filter(None, map(self._named, names)), ())]
         for kind in GROUPS if known else ():
             found += self._best(kind, (queries if kind == "Command" else known).values())
         return list(dict.fromkeys(found))
@@ -84,11 +130,16 @@ class ArticleIndex:
         """Return the articles of a kind that have each typed word, in any form or as a synonym."""
         words = without_fillers(split_words(typed))
         query = " AND ".join(f"({self._any_synonym(word)})" for word in words)
-        return {self._rows[row][0] for row in self._ranked(kind, query)} if words else set()
+        return {*map(self._tables[kind].article_of, self._ranked(kind, query))} if words else set()
 
     def titled(self, typed: str) -> list[Article]:
         """Return the articles whose whole title was typed. The names of a guide count as its titles."""
-        return self._titled.get(title_key(typed), [])
+        key, tables = title_key(typed), self._searched.values()
+        return [table.articles[at] for table in tables for at in table.titled.get(key, ())]
+
+    def _named(self, name: str) -> list[Article]:
+        tables = self._searched.values()
+        return [table.articles[at] for table in tables for at in table.named.get(name, ())]
 
     def has_same_verb(self, typed: str, title: str) -> bool:
         """Return whether a request and a title begin with the same word or with synonyms, apart from fillers."""
@@ -117,13 +168,15 @@ class ArticleIndex:
         if kind == "Question":
             needed = min(needed, _ENOUGH_WORDS)
         counts = Counter(row for query in queries for row in self._ranked(kind, query))
-        return {self._rows[row][0] for row, count in counts.items() if count >= needed}
+        return {
+            self._tables[kind].article_of(row) for row, count in counts.items() if count >= needed
+        }
 
     def _best(self, kind: str, queries: Collection[str]) -> list[Article]:
         scores: defaultdict[Article, dict[bool, float]] = defaultdict(dict)
         for row, score in self._ranked(kind, " OR ".join(queries)).items():
-            article, is_whole = self._rows[row]
-            scores[article].setdefault(is_whole, score)
+            at, is_whole = self._tables[kind].rows[row]
+            scores[self._tables[kind].articles[at]].setdefault(is_whole, score)
         best = sorted(scores, key=lambda article: -sum(scores[article].values()))
         if kind == "Question":
             return best[:_MOST_QUESTIONS]
@@ -149,10 +202,11 @@ class ArticleIndex:
 
     def _with_synonyms(self, word: str) -> tuple[str, ...]:
         """Return a word and a token for each of its groups. A word without synonyms is its own group."""
-        groups = [f"0{group}group" for group in self._ranked("synonyms", f'"{word}"')]
+        rows = self._database.execute("SELECT rowid FROM synonyms(?)", (f'"{word}"',))
+        groups = [f"0{group}group" for (group,) in rows]
         return word, *(groups or [f"0word{word}"])
 
-    def _ranked(self, table: str, query: str) -> dict[int, float]:
+    def _ranked(self, kind: str, query: str) -> dict[int, float]:
         """Return the BM25 scores of the matching rows, best first."""
-        select = f'SELECT rowid, -rank FROM "{table}"(?) ORDER BY rank'
-        return dict(self._database.execute(select, (query,)))
+        select = f'SELECT rowid, -rank FROM "{kind}"(?) ORDER BY rank'
+        return dict(self._database.execute(select, (query,))) if kind in self._searched else {}

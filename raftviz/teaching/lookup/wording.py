@@ -1,6 +1,7 @@
 """Turns a typed question into the words to search for, in the paper's spelling and in that of raftviz."""
 
 import re
+from functools import lru_cache
 
 from raftviz.system.text_rules import words_in
 
@@ -86,6 +87,12 @@ _SHORT_VERBS = {
 }
 """Forms that the stemmer of the index cuts too short. It turns “tied” into “ti”, but keeps “tie”."""
 
+_REPLACEMENTS = tuple(
+    (re.compile(f" {phrase}(?= )"), f" {word}")
+    for phrase, word in (_PHRASES | _SHORT_VERBS).items()
+)
+"""Each pattern begins with a space, because Python finds a space much faster than the border of a word."""
+
 _OTHER_SCRIPT = r"[^\x00-\u036f\u1e00-\u1eff]"
 """A character that is not Latin. Chinese or Japanese text has no spaces around an English word."""
 
@@ -94,11 +101,18 @@ _WORD_BORDER = re.compile(
 )
 
 
+@lru_cache(maxsize=10_000)
+def _spaced_words(text: str) -> str:
+    """Return the words in lower case, each after a space."""
+    return "".join(f" {word}" for word in words_in(_WORD_BORDER.sub(" ", text).lower()))
+
+
 def split_words(text: str) -> list[str]:
     """Return the words in lower case. ``commitIndex`` and ``commit_index`` are two words each."""
-    words = " ".join(words_in(_WORD_BORDER.sub(" ", text).lower()))
-    for phrase, word in (_PHRASES | _SHORT_VERBS).items():
-        words = re.sub(rf"\b{phrase}\b", word, words)
+    words = "".join(map(_spaced_words, text.split())) + " "
+    for phrase, word in _REPLACEMENTS:
+        if phrase.search(words):
+            words = phrase.sub(word, words)
     return words.split()
 
 

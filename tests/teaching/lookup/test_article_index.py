@@ -158,3 +158,19 @@ def test_questions_name_only_rules_that_exist() -> None:
     assert {
         rule for question in raft_questions().values() for rule in question.rules
     } <= RULES.keys()
+
+
+def test_a_replaced_text_is_no_longer_found() -> None:
+    with closing(ArticleIndex()) as texts:
+        texts.add([Article("Lesson", "a", "Title", "apple")])
+        texts.add([edited := Article("Lesson", "a", "Title", "pear")])
+        assert (texts.search("apple"), texts.search("pear")) == ([], [edited])
+
+
+def test_abandoned_steps_leave_the_articles_hidden() -> None:
+    articles = [Article("Lesson", "a", "apple", "", ("apple",))]
+    with closing(ArticleIndex()) as texts:
+        texts.add(articles)
+        texts.hide_all()
+        next(texts.adding(articles))
+        assert texts.search("apple") == texts.titled("apple") == []

@@ -1,6 +1,7 @@
 """The palette finds texts, opens them at the right place, and gives away no answers."""
 
 import sqlite3
+from unittest.mock import patch
 
 import pytest
 from PySide6.QtCore import Qt, QUrl
@@ -11,10 +12,11 @@ from raftviz.core.analysis.clusters import position_at
 from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.shell.palette import dialog
+from raftviz.ui.shell.palette import contents, dialog
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.shell.palette.ranking import NEAREST_QUESTIONS
 from raftviz.ui.teaching.help.guides_panel import ANSWERS_WAIT, GuidesView
@@ -42,8 +44,8 @@ def start_search(person: Person, typed: str) -> CommandPalette:
 
 
 def search(person: Person, typed: str) -> CommandPalette:
-    opened = start_search(person, typed)
-    opened.finish_index()
+    opened = start_search(person, "")
+    opened.restore(typed, None)
     return opened
 
 
@@ -222,10 +224,10 @@ def test_logs_are_not_analyzed_during_a_question(person: Person) -> None:
 
 
 def test_commands_are_found_without_full_text_search(person: Person, monkeypatch) -> None:
-    def refuse() -> None:
+    def refuse(_context) -> None:
         raise sqlite3.OperationalError
 
-    monkeypatch.setattr(dialog, "ArticleIndex", refuse)
+    monkeypatch.setattr(contents, "window_index", refuse)
     opened = search(person, "crash")
     assert opened.results
     assert opened.note.text() == dialog.ONLY_COMMANDS
@@ -360,3 +362,66 @@ def test_the_summary_is_hidden_during_a_question(person: Person) -> None:
     assert choose(person, "cheat sheet", "Guide").target == SUMMARY_GUIDE
     person.window.lessons.open(LESSON)
     assert person.window.context.open_panel("guides").page.toPlainText().strip() == ANSWERS_WAIT
+
+
+@pytest.mark.long
+def test_a_question_is_answered_before_any_lesson_is_read(person: Person) -> None:
+    title = "When is votedFor reset?"
+    with patch.object(LessonText, "read", wraps=LessonText.read) as read:
+        assert start_search(person, title).current.title == title
+    assert read.call_count == 0
+
+
+@pytest.mark.long
+def test_the_second_search_writes_nothing_to_the_index(person: Person) -> None:
+    first = search(person, "vote")
+    database = first._index._database
+    changes = database.total_changes
+    first.close()
+    assert search(person, "vote")._index._database is database
+    assert database.total_changes == changes
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_complete", [False, True])
+def test_an_earlier_search_reveals_nothing_during_a_question(
+    person: Person, is_complete: bool
+) -> None:
+    search(person, "").close()
+    person.window.lessons.open(LESSON)
+    opened = (search if is_complete else start_search)(person, "split vote timeout")
+    assert {found.kind for found in opened.results if found.text != found.title} == {"Glossary"}
+
+
+@pytest.mark.long
+class TestLateResults:
+    TITLE = "repairing inconsistent logs"
+
+    def test_they_move_no_row(self, person: Person) -> None:
+        opened = start_search(person, self.TITLE)
+        opened.rows.setFixedHeight(60)
+        early = rows(opened)
+        places = [*map(opened.rows.visualItemRect, early)]
+        opened.finish_index()
+        assert 0 < len(early) < len(rows(opened))
+        assert [opened.rows.visualItemRect(row).y() for row in early] == [at.y() for at in places]
+
+    def test_none_is_missing(self, person: Person) -> None:
+        opened = start_search(person, self.TITLE)
+        opened.finish_index()
+        assert {*opened.results} >= {*search(person, self.TITLE).results}
+
+    def test_enter_opens_the_best_one(self, person: Person) -> None:
+        QTest.keyClick(start_search(person, self.TITLE).line, Qt.Key.Key_Return)
+        assert person.window.lessons.run.lesson.title.lower() == self.TITLE
+
+    def test_they_keep_the_choice_of_the_user(self, person: Person) -> None:
+        opened = start_search(person, self.TITLE)
+        QTest.keyClick(opened.line, Qt.Key.Key_Down)
+        opened.finish_index()
+        assert opened.current == opened.results[1]
+
+    def test_a_listed_word_gets_its_lesson(self, person: Person) -> None:
+        opened = start_search(person, "split vote")
+        opened.finish_index()
+        assert opened.watch_button.text() == dialog.START_LESSON

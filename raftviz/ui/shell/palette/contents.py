@@ -1,9 +1,15 @@
-"""What the palette may find in the current state of the window, and how it opens a result."""
+"""What the palette may find in the current state of the window, and how it opens a result.
+
+The modules for slides and stories load slowly, so the functions that need them import them.
+"""
+
+# ruff: noqa: PLC0415
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 from itertools import chain
+from typing import TYPE_CHECKING
 
 import attrs
 
@@ -21,22 +27,23 @@ from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.course import unlisted_hunts
 from raftviz.teaching.lookup import articles
 from raftviz.teaching.lookup.articles import Article
+from raftviz.teaching.lookup.index import ArticleIndex
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.hidden_answers import is_question_open
-from raftviz.ui.shell.palette.answer_runs import slide_detours, watch_answer
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.another_rule import show_change
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
-from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+
+if TYPE_CHECKING:
+    from raftviz.ui.teaching.classes.what_if.detours import Detours
 
 
 def command_article(command: WindowCommand) -> Article:
@@ -57,8 +64,10 @@ def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[
                 offer.title, offer.title, "Cluster", (), "", run, formerly=(offer.label,)
             )
     plans = context.get(ClassPlans)
-    for slide in slide_offers(plans.show) if plans.show and plans.is_presenting else ():
-        found[slide.title] = _slide_command(slide)
+    if plans.show and plans.is_presenting:
+        from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
+
+        found |= {slide.title: _slide_command(slide) for slide in slide_offers(plans.show)}
     return found
 
 
@@ -85,45 +94,74 @@ def _what_if_article(change: str) -> Article:
     return Article("What if", change, question, question, unshown=title_of(change))
 
 
-def searchable_articles(context: AppContext) -> Iterator[Iterable[Article]]:
-    """Yield the texts in small groups, so that the user can type while they are read.
+def _detours(context: AppContext) -> "Detours | None":
+    if context.get(ClassPlans).show is None:
+        return None
+    from raftviz.ui.shell.palette.answer_runs import slide_detours
 
-    While a question is open, these are only the glossary and the titles of lessons and guides.
+    return slide_detours(context)
+
+
+def window_index(context: AppContext) -> ArticleIndex:
+    """Return the index that all searches of a window share. Raises sqlite3.OperationalError."""
+    with suppress(KeyError):
+        return context.get(ArticleIndex)
+    index = context.register(ArticleIndex())
+    context.window.destroyed.connect(lambda: index.close())  # noqa: PLW0108 - keeps the index alive
+    return index
+
+
+def first_articles(context: AppContext) -> Iterator[Article]:
+    """Yield the texts that answer questions about Raft. While a question is open, this is only the glossary.
+
     During a talk, the questions about changed rules come in addition.
     """
+    if _detours(context):
+        yield from map(_what_if_article, SUPPOSITIONS)
+    yield from articles.glossary_articles()
+    if not is_question_open(context):
+        yield from chain(articles.question_articles(), articles.rule_articles())
+
+
+def later_articles(context: AppContext) -> Iterator[Iterable[Article]]:
+    """Yield the texts that take long to read, kind by kind. An empty group only lets the user type.
+
+    While a question is open, these are only the titles of lessons and guides.
+    """
     lessons, is_asked = context.get(LessonController), is_question_open(context)
-    if slide_detours(context):
-        yield map(_what_if_article, SUPPOSITIONS)
+    if not is_asked:
+        yield from (articles.bug_articles(), articles.scenario_articles())
     for path in catalog.lessons_in(catalog.shipped_folder()):
         catalog.read_listed_file(path)  # fills the cache for ``known_lessons``
         yield ()
     unlisted = unlisted_hunts(lessons.progress.store, shipped_summaries())
     known = [lesson for lesson in lessons.known_lessons() if lesson.name not in unlisted]
-    yield articles.glossary_articles(() if is_asked else known)
     if not is_asked:
-        yield articles.question_articles()
-        yield from (articles.rule_articles(), articles.bug_articles(), articles.scenario_articles())
+        yield articles.glossary_articles(known)
     unsolved = context.get(HomeworkController).unsolved_lessons()
     if (run := lessons.run) is not None and run.current.step.tasks:
         unsolved.append(run.lesson)
+    summaries = []
     for lesson in known:
         # Another edition or a teacher's copy of a lesson has many of the same answers.
         is_unsolved = any(
             other.name in (lesson.name, *lesson.former_names) or other.title == lesson.title
             for other in unsolved
         )
-        yield [articles.lesson_article(lesson, hides_summary=is_asked or is_unsolved)]
-    for guide in chain(*guides_by_reader().values()):
-        if guide != QUESTIONS_GUIDE:
-            parts = articles.guide_articles(guide)
-            yield [attrs.evolve(part, text=part.title) if is_asked else part for part in parts]
+        summaries.append(articles.lesson_article(lesson, hides_summary=is_asked or is_unsolved))
+    yield summaries
+    guides = (guide for guide in chain(*guides_by_reader().values()) if guide != QUESTIONS_GUIDE)
+    parts = chain.from_iterable(map(articles.guide_articles, guides))
+    yield (attrs.evolve(part, text=part.title) if is_asked else part for part in parts)
 
 
 def watch(context: AppContext, run: Article, back: Callable[[], object]) -> None:
     """Show the run of a scenario, a lesson or a bug, or that of an answer, which returns with ``back``."""
     if run.kind == "Question":
+        from raftviz.ui.shell.palette.answer_runs import watch_answer
+
         watch_answer(context, raft_questions()[run.title], back)
-    elif run.kind == "Bug" and not slide_detours(context):
+    elif run.kind == "Bug" and not _detours(context):
         open_rules(context).watch(run.target)
     else:
         open_article(context, run)
@@ -138,7 +176,9 @@ def _skip_preparation(context: AppContext) -> None:
 
 
 def _open_change(context: AppContext, change: str) -> None:
-    if detours := slide_detours(context):
+    if detours := _detours(context):
+        from raftviz.ui.teaching.classes.what_if.another_rule import show_change
+
         detours.pause_for_choice()
         show_change(detours, change)
     else:

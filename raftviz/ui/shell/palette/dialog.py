@@ -1,7 +1,8 @@
 """The dialog in which the user searches commands and texts."""
 
 import sqlite3
-from collections.abc import Iterable, Iterator
+import time
+from collections.abc import Generator, Iterable
 from html import escape
 
 from PySide6.QtCore import QEvent, QObject, Qt, QTimer, QUrl
@@ -18,6 +19,7 @@ from raftviz.ui.base.qt.reader_events import report_new_rows, without_reader_eve
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -38,6 +40,9 @@ _LONGEST_QUESTION = 400
 _LONG_TEXT, _PAUSE_MS = 16, 120
 """A text with more characters than this is searched when the user pauses."""
 
+_SLICE_S = 0.002
+"""Reading the texts pauses after this time in seconds, so that the user can type."""
+
 _TYPING_MS = 600
 """Screen readers speak the first result after the user has stopped typing for this time."""
 
@@ -46,6 +51,17 @@ NOTHING_FOUND = "Nothing matches this text. Try another word."
 NO_GOOD_MATCH = "No question about Raft matches well. Try other words, or browse a chapter:"
 QUESTION_IS_OPEN = "While a question is open, the search quotes only the glossary."
 ONLY_COMMANDS = "The search finds only commands, because the SQLite of this Python lacks FTS5."
+
+
+def _result_list() -> QTreeWidget:
+    rows = QTreeWidget(columnCount=2)
+    rows.setHeaderHidden(True)
+    rows.setRootIsDecorated(False)
+    rows.setAccessibleName("Results")
+    rows.header().setStretchLastSection(False)
+    rows.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
+    rows.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
+    return rows
 
 
 class CommandPalette(Dialog):
@@ -63,13 +79,7 @@ class CommandPalette(Dialog):
         self.line = QLineEdit(placeholderText="Ask about Raft, type a command, or paste logs")
         self.line.setAccessibleName("Search for a command or a text")
         self.line.installEventFilter(self)
-        self.rows = QTreeWidget(columnCount=2)
-        self.rows.setHeaderHidden(True)
-        self.rows.setRootIsDecorated(False)
-        self.rows.setAccessibleName("Results")
-        self.rows.header().setStretchLastSection(False)
-        self.rows.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
-        self.rows.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
+        self.rows = _result_list()
         self.about = PageBrowser("Text of the selected result", margin=12)
         self.open_button = push_button("Open", self._run_current)
         self.open_button.setAutoDefault(False)
@@ -92,41 +102,66 @@ class CommandPalette(Dialog):
         self.line.returnPressed.connect(self._confirm)
         self.rows.itemActivated.connect(lambda *_: self._run_current())
         self.rows.itemClicked.connect(self._handle_click)
-        self.rows.currentItemChanged.connect(lambda *_: self._describe())
+        self.rows.itemPressed.connect(lambda *_: self._handle_choice())
+        self.rows.currentItemChanged.connect(lambda *_: self._handle_choice())
         # Apply the style sheet now. Otherwise, Qt would calculate the size of the rows without it.
         self.rows.ensurePolished()
         self.results: list[Article] = []
         self._items: list[QTreeWidgetItem] = []
         """The row of each result. The other rows are headings."""
         self._lacks_answer = False
+        self._has_chosen = False
+        """Whether the user has selected one of the listed results."""
         self._index: ArticleIndex | None = None
-        self._indexing = self._build_index()
-        self._timer = QTimer(self)
-        self._timer.timeout.connect(lambda: next(self._indexing, None))
-        self.finished.connect(self._timer.stop)
-        self._timer.start()
+        """The index, as soon as it answers questions."""
+        self.is_reading = True
+        """Whether the index still lacks some texts."""
+        self._indexing = self._update_index()
+        steps = BackgroundSteps(self, time.monotonic, slice_s=_SLICE_S)
+        self.finished.connect(steps.stop)
+        steps.begin(self._indexing)
         self._fill("")
 
-    def _build_index(self) -> Iterator[None]:
-        """Read the texts in short steps. Until the last step, the dialog finds only commands."""
+    def _update_index(self) -> Generator[None, None, None]:
+        """Give the index the texts that the user may see now, in short steps. The answers come first."""
         try:
-            index = ArticleIndex()
+            index = contents.window_index(self._context)
         except sqlite3.OperationalError:
             self.note.setText(ONLY_COMMANDS)
             self.note.show()
         else:
-            self.destroyed.connect(lambda: index.close())  # noqa: PLW0108 - keeps the index alive
-            index.add(map(contents.command_article, self._commands.values()))
-            for articles in contents.searchable_articles(self._context):
-                index.add(articles)
-                yield
+            index.hide_all()
+            yield from index.adding(map(contents.command_article, self._commands.values()))
+            yield from index.adding(contents.first_articles(self._context))
             self._index = index
-        self._timer.stop()
-        chosen = self.current if self._number > 0 else None
-        if self.line.text():
-            self._fill(self.line.text())
-        if chosen in self.results:
-            self._select(self.results.index(chosen))
+            for articles in contents.later_articles(self._context):
+                yield
+                yield from index.adding(articles)
+        self.is_reading = False
+        if self._index is not None and self.line.text():
+            self._append_late_results()
+
+    def _append_late_results(self) -> None:
+        """Complete the list without moving a row, because the user may be about to click it."""
+        groups = self._find(self.line.text())
+        found = {article: article for articles in groups.values() for article in articles}
+        # A word of the glossary now has its lesson.
+        self.results = [found.get(article, article) for article in self.results]
+        is_aiming = self.open_button.underMouse() or self.watch_button.underMouse()
+        with without_reader_events():
+            self._append(groups)
+            if found and not (self._has_chosen or is_aiming):
+                self.rows.setAutoScroll(False)
+                self._select(self.results.index(next(iter(found))))
+                self.rows.setAutoScroll(True)
+            self._describe()
+        report_new_rows(self.rows)
+        self.typing.start()
+
+    def _read_answers(self) -> None:
+        for _ in self._indexing:
+            if self._index is not None:
+                break
 
     def finish_index(self) -> None:
         """Read all remaining texts now."""
@@ -151,7 +186,7 @@ class CommandPalette(Dialog):
         return ranked.groups
 
     def _search_soon(self, typed: str) -> None:
-        if len(typed) > _LONG_TEXT and self._index is not None:
+        if len(typed) > _LONG_TEXT and not self.is_reading:
             self._pause.start()
         else:
             self._fill(typed)
@@ -162,25 +197,30 @@ class CommandPalette(Dialog):
 
     def _fill(self, typed: str) -> None:
         self._pause.stop()
+        if typed and self._index is None:
+            self._read_answers()
         with without_reader_events():
-            self._show_results(typed)
+            self.results, self._items = [], []
+            self.rows.clear()
+            self._append(self._find(typed))
+            self._select(0)
+            self._has_chosen = False
+            self._describe()
         report_new_rows(self.rows)
         if typed:
             self.typing.start()
 
-    def _show_results(self, typed: str) -> None:
-        self.results, self._items = [], []
-        self.rows.clear()
+    def _append(self, groups: dict[str, list[Article]]) -> None:
+        """Add the results that are not listed yet, with their headings."""
         bold = self.rows.font()
         bold.setBold(True)
-        for title, articles in self._find(typed).items():
-            heading = QTreeWidgetItem(self.rows, [title])
-            heading.setFlags(Qt.ItemFlag.NoItemFlags)
-            heading.setFont(0, bold)
-            self.results += articles
-            self._items += map(self._add_row, articles)
-        self._select(0)
-        self._describe()
+        for title, articles in groups.items():
+            if missing := [article for article in articles if article not in self.results]:
+                heading = QTreeWidgetItem(self.rows, [title])
+                heading.setFlags(Qt.ItemFlag.NoItemFlags)
+                heading.setFont(0, bold)
+                self.results += missing
+                self._items += map(self._add_row, missing)
 
     def _add_row(self, article: Article) -> QTreeWidgetItem:
         item = QTreeWidgetItem(
@@ -209,6 +249,10 @@ class CommandPalette(Dialog):
         if self._items:
             self.rows.setCurrentItem(self._items[number])
 
+    def _handle_choice(self) -> None:
+        self._has_chosen = True
+        self._describe()
+
     def _describe(self) -> None:
         article = self.current
         paragraphs: list[str] = []
@@ -216,14 +260,14 @@ class CommandPalette(Dialog):
         self.watch_button.setVisible(bool(article and article.run) and not self._is_question_open)
         is_lesson = article and article.run and article.run.kind == "Lesson"
         self.watch_button.setText(START_LESSON if is_lesson else WATCH_IT)
-        if self._lacks_answer and self._number <= 0:
+        if self._lacks_answer and self._number <= 0 and not self.is_reading:
             chapters = dict.fromkeys(
                 escape(question.chapter) for question in raft_questions().values()
             )
             links = (f'<a href="#{chapter}">{chapter}</a>' for chapter in chapters)
             paragraphs += NO_GOOD_MATCH, " · ".join(links) + "<br>"
         elif article is None:
-            paragraphs.append("Searching …" if self._timer.isActive() else NOTHING_FOUND)
+            paragraphs.append("Searching …" if self.is_reading else NOTHING_FOUND)
         if article is not None:
             for heading, text in ((article.title, article.text), *article.sections):
                 paragraphs += [f"<b>{escape(heading)}</b>", *map(escape, text.splitlines())]
@@ -254,13 +298,10 @@ class CommandPalette(Dialog):
     def _confirm(self) -> None:
         """Open the same result, however fast the user has typed. The name of a command needs no index."""
         self._finish_search()
-        if self._index is None:
-            article = self.current
-            if article is None or (
-                article.kind == "Command"
-                and not is_named(self.line.text(), self._commands[article.target])
-            ):
-                self.finish_index()
+        article = self.current
+        command = self._commands[article.target] if article and article.kind == "Command" else None
+        if not (self._has_chosen or (command and is_named(self.line.text(), command))):
+            self.finish_index()
         self._run_current()
 
     def _run_current(self) -> None:
@@ -289,8 +330,9 @@ class CommandPalette(Dialog):
 
     def restore(self, typed: str, selected: Article | None) -> None:
         """Show an earlier search again."""
-        self.line.setText(typed)
         self.finish_index()
+        self.line.setText(typed)
+        self._fill(typed)
         if selected in self.results:
             self._select(self.results.index(selected))
 
