@@ -93,6 +93,8 @@ _REPLACEMENTS = tuple(
 )
 """Each pattern begins with a space, because Python finds a space much faster than the border of a word."""
 
+_ANY_PHRASE = re.compile(f" (?:{'|'.join(_PHRASES | _SHORT_VERBS)}) ")
+
 _OTHER_SCRIPT = r"[^\x00-\u036f\u1e00-\u1eff]"
 """A character that is not Latin. Chinese or Japanese text has no spaces around an English word."""
 
@@ -110,8 +112,8 @@ def _spaced_words(text: str) -> str:
 def split_words(text: str) -> list[str]:
     """Return the words in lower case. ``commitIndex`` and ``commit_index`` are two words each."""
     words = "".join(map(_spaced_words, text.split())) + " "
-    for phrase, word in _REPLACEMENTS:
-        if phrase.search(words):
+    if _ANY_PHRASE.search(words):
+        for phrase, word in _REPLACEMENTS:
             words = phrase.sub(word, words)
     return words.split()
 
