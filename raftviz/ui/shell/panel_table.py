@@ -92,13 +92,17 @@ def _rules(context: AppContext) -> View:
 
 
 def _guides(context: AppContext) -> View:
+    from raftviz.core.reference.questions import RaftQuestion
     from raftviz.ui.shell.hidden_answers import is_question_open
-    from raftviz.ui.shell.palette.answer_runs import watch_answer
     from raftviz.ui.teaching.help.guides_panel import GuidesView
 
+    def watch(question: RaftQuestion) -> None:
+        from raftviz.ui.shell.palette.answer_runs import watch_answer
+
+        watch_answer(context, question, partial(context.show_panel, PanelId.GUIDES))
+
     view = GuidesView(partial(is_question_open, context))
-    back = partial(context.show_panel, PanelId.GUIDES)
-    view.watch_wanted.connect(lambda question: watch_answer(context, question, back))
+    view.watch_wanted.connect(watch)
     return view
 
 

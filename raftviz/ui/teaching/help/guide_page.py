@@ -1,10 +1,18 @@
 """Shows the text of a guide with its pictures, which follow the theme and the width of the page."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from functools import cached_property
 
-from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QImage, QResizeEvent, QTextDocument
+from PySide6.QtCore import QSize, Qt, QUrl
+from PySide6.QtGui import (
+    QImage,
+    QImageReader,
+    QPaintEvent,
+    QResizeEvent,
+    QTextCursor,
+    QTextDocument,
+)
 
 from raftviz.resources import asset_path
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -15,10 +23,45 @@ from raftviz.ui.base.widgets.safe_html import PageBrowser
 PICTURE_LINK = re.compile(r"\]\((\.\./pictures/([\w-]+)\.png)\)")
 """Finds the address and the name of a picture in a guide."""
 
+_PICTURE_CHARACTER = "\N{OBJECT REPLACEMENT CHARACTER}"
+
 
 def picture_file(name: str, theme: Theme) -> str:
     """Return the name of a picture's file in ``assets/pictures``."""
     return f"{name}-dark.png" if theme.dark else f"{name}.png"
+
+
+class _GuidePicture:
+    """A picture in the text. It reads its pixels only when they are first painted."""
+
+    def __init__(self, selection: QTextCursor, files: Mapping[str, str]) -> None:
+        """``selection`` contains the picture. ``files`` has the path for each address."""
+        self.selection, self._format = selection, selection.charFormat().toImageFormat()
+        self._file = files[self._format.name()]
+        self._full_size = self._size = QImageReader(self._file).size()
+        self._scaled_size = QSize()
+
+    @cached_property
+    def _original(self) -> QImage:
+        return QImage(self._file)
+
+    def fit(self, width: int) -> None:
+        """Reserve room in the text, with at most this width."""
+        full = self._full_size
+        self._size = full.scaled(max(1, width), full.height(), Qt.AspectRatioMode.KeepAspectRatio)
+        self._format.setWidth(self._size.width())
+        self._format.setHeight(self._size.height())
+        self.selection.setCharFormat(self._format)
+
+    def scale_for(self, document: QTextDocument, pixel_ratio: float) -> None:
+        """Give a document the pixels for the reserved room, unless it has them."""
+        if (size := self._size * pixel_ratio) == self._scaled_size:
+            return
+        self._scaled_size = size
+        scaled = self._original.scaled(size, mode=Qt.TransformationMode.SmoothTransformation)
+        scaled.setDevicePixelRatio(pixel_ratio)
+        address = QUrl(self._format.name())
+        document.addResource(QTextDocument.ResourceType.ImageResource, address, scaled)
 
 
 class GuidePage(PageBrowser):
@@ -26,34 +69,45 @@ class GuidePage(PageBrowser):
 
     def __init__(self) -> None:
         super().__init__("Guide")
-        self._pictures: dict[str, QImage] = {}
+        self._pictures: list[_GuidePicture] = []
         # Otherwise, a scroll bar could shrink the pictures until it disappears, and so on forever.
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
 
     def show_guide(self, text: str, theme: Theme, is_link: Callable[[str], bool]) -> None:
         """Show Markdown. Links for which ``is_link`` returns False become plain text."""
-        self._pictures = {}
+        self._pictures, files = [], {}
         for address, name in PICTURE_LINK.findall(text):
-            picture = QImage(str(asset_path("pictures") / picture_file(name, theme)))
-            if not picture.isNull():
-                self._pictures[address] = picture
-        addresses = {address: address for address in self._pictures}
+            file = str(asset_path("pictures") / picture_file(name, theme))
+            if QImageReader(file).canRead():
+                files[address] = file
+        addresses = {address: address for address in files}
         self.setHtml(rich_text(text, theme, addresses, is_link=is_link))
+        found = QTextCursor()
+        while not (found := self.document().find(_PICTURE_CHARACTER, found)).isNull():
+            self._pictures.append(_GuidePicture(found, files))
         self._fit_pictures()
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._fit_pictures()
+        if event.size().width() != event.oldSize().width():
+            self._fit_pictures()
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Scale the pictures that have come into view, and paint the page."""
+        document = self.document()
+        area = event.rect().translated(0, self.verticalScrollBar().value())
+        for picture in self._pictures:
+            place = document.documentLayout().blockBoundingRect(picture.selection.block())
+            if place.top() <= area.bottom() + 1 and area.top() <= place.bottom():
+                picture.scale_for(document, self.devicePixelRatioF())
+        super().paintEvent(event)
 
     def _fit_pictures(self) -> None:
-        if not self._pictures:
-            return
-        document, ratio = self.document(), self.devicePixelRatioF()
-        room = self.viewport().width() - 2 * document.documentMargin()
-        for address, picture in self._pictures.items():
-            width = int(min(room, picture.width()) * ratio)
-            fitted = picture.scaledToWidth(width, Qt.TransformationMode.SmoothTransformation)
-            fitted.setDevicePixelRatio(ratio)
-            document.addResource(QTextDocument.ResourceType.ImageResource, QUrl(address), fitted)
-        document.markContentsDirty(0, document.characterCount())
+        room = int(self.viewport().width() - 2 * self.document().documentMargin())
+        edit = QTextCursor(self.document())
+        edit.beginEditBlock()  # Qt then arranges the text only once.
+        for picture in self._pictures:
+            picture.fit(room)
+        edit.endEditBlock()

@@ -83,9 +83,9 @@ class GuidesView(View):
         self.page = GuidePage()
         row_layout(self, (self.list, 2), (self.page, 5), margins=(10, 6, 10, 10), spacing=16)
         self.setFocusProxy(self.list)
+        self.list.setCurrentItem(next(iter(self._items.values())))  # ``set_theme`` shows it.
         self.list.currentRowChanged.connect(lambda _: self._show(self.guide))
         self.page.anchorClicked.connect(self._follow)
-        self.list.setCurrentItem(next(iter(self._items.values())))
 
     def _add_group(self, reader: str, guides: list[str]) -> None:
         heading = QListWidgetItem(reader, self.list)

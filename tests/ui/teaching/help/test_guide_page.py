@@ -2,10 +2,11 @@
 
 import pytest
 from PySide6.QtCore import QUrl
-from PySide6.QtGui import QImage, QTextDocument
+from PySide6.QtGui import QImage, QTextCursor, QTextDocument
 from pytestqt.qtbot import QtBot
 
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
+from raftviz.ui.teaching.help import guide_page
 from raftviz.ui.teaching.help.guide_page import GuidePage
 
 HOME = "../pictures/home.png"
@@ -25,6 +26,7 @@ def show(page: GuidePage, address: str = HOME, theme: Theme = LIGHT) -> None:
 
 
 def picture(page: GuidePage) -> QImage:
+    page.grab()
     return page.document().resource(QTextDocument.ResourceType.ImageResource, QUrl(HOME))
 
 
@@ -53,3 +55,22 @@ def test_no_gap_follows_a_picture(page: GuidePage) -> None:
 def test_another_picture_becomes_its_description(page: GuidePage, address: str) -> None:
     show(page, address)
     assert page.toPlainText().strip() == "[A description]"
+
+
+def test_a_picture_is_scaled_once_for_one_width(page: GuidePage) -> None:
+    show(page)
+    first = picture(page).cacheKey()
+    page.resize(800, 500)
+    assert picture(page).cacheKey() == first
+
+
+def test_a_picture_is_read_only_when_it_comes_into_view(
+    page: GuidePage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read = []
+    monkeypatch.setattr(guide_page, "QImage", lambda file: read.append(file) or QImage(file))
+    page.show_guide("Text\n\n" * 100 + f"![A description]({HOME})", LIGHT, bool)
+    page.grab()
+    assert read == []
+    page.moveCursor(QTextCursor.MoveOperation.End)
+    assert picture(page).width() > 700

@@ -52,6 +52,15 @@ def test_help_begins_with_getting_started(qtbot: QtBot) -> None:
     assert view.guide == "getting-started"
 
 
+def test_the_first_guide_is_converted_once(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    themes = []
+    monkeypatch.setattr(guides_panel.GuidePage, "show_guide", lambda *call: themes.append(call[2]))
+    view = GuidesView()
+    qtbot.addWidget(view)
+    view.set_theme(DARK)
+    assert themes == [DARK]
+
+
 def test_every_guide_is_listed() -> None:
     assert {f"{guide}.md" for guide in GUIDES} == {p.name for p in asset_path("guides").iterdir()}
 
@@ -97,6 +106,7 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
     monkeypatch.setattr(guides_panel, "asset_path", lambda _, *name: tmp_path.joinpath(*name))
     view = GuidesView()
     qtbot.addWidget(view)
+    view.set_theme(LIGHT)
     assert links_in(view) == {"added.md#b"}
     assert click(view, "added.md#b") == ("added", "b")
 
