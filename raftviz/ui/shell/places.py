@@ -108,6 +108,10 @@ class Places(QWidget):
         arrangement = self._arrangement
         column, wide = arrangement.column, arrangement.wide
         shown = {self.card_of(panel): panel for panel in arrangement.shown}
+        is_covered = wide is not None and arrangement.covers_stage(wide)
+        shows_stage = has_stage and not (has_comparison or is_covered)
+        if not shows_stage:
+            self.stage_card.hide()  # Otherwise, it would first grow into the room of the closing cards.
         for card in self.cards.values():
             if card not in shown:
                 card.hide()
@@ -115,8 +119,7 @@ class Places(QWidget):
             if card in shown:
                 (self.column if shown[card] in column else self.beside_column).addWidget(card)
         self._place_what_if(shown.get(self.cards[Place.WHAT_IF]))
-        is_covered = wide is not None and arrangement.covers_stage(wide)
-        self.stage_card.setVisible(has_stage and not (has_comparison or is_covered))
+        self.stage_card.setVisible(shows_stage)
         self.comparison.setVisible(has_comparison and not is_covered)
         for card, panel in shown.items():
             card.show_panel(panel, is_closable=arrangement.is_closable(panel))

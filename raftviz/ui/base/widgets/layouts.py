@@ -1,6 +1,7 @@
 """Functions that create layouts, and containers that scroll or have a fixed height."""
 
 from functools import partial
+from itertools import pairwise
 from typing import TypeVar
 
 from PySide6 import QtWidgets
@@ -63,6 +64,14 @@ column_layout = partial(_layout, QtWidgets.QVBoxLayout)
 """A function that returns a layout, which places its items from top to bottom. See ``_layout``."""
 row_layout = partial(_layout, QtWidgets.QHBoxLayout)
 """A function that returns a layout, which places its items from left to right. See ``_layout``."""
+
+
+def order_focus(parent: QtWidgets.QWidget) -> None:
+    """Let the Tab key follow the tree of widgets. By default, a new widget is the last one of its window."""
+    widgets = parent.findChildren(QtWidgets.QWidget)
+    stops = (widget for widget in widgets if widget.focusPolicy() & Qt.FocusPolicy.TabFocus)
+    for before, after in pairwise(stops):
+        QtWidgets.QWidget.setTabOrder(before, after)
 
 
 def movable_parts(*parts: QtWidgets.QWidget, heights: tuple[int, ...]) -> QtWidgets.QSplitter:

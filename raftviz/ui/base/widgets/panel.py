@@ -71,23 +71,24 @@ class _PanelPage(QWidget):
     contents would then have two scroll bars.
     """
 
-    def __init__(self, view: QWidget) -> None:
+    def __init__(self, area: QScrollArea) -> None:
         super().__init__()
-        self._view = view
+        self.column = column_layout(self, margins=0)
+        area.setWidget(self)
+        area.setWidgetResizable(True)
+        area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
 
     @guarded(default=0)
     def heightForWidth(self, width: int) -> int:
-        layout = self._view.layout()
+        view = item.widget() if (item := self.column.itemAt(0)) else None
+        layout = view.layout() if view else None
         return layout.totalMinimumHeightForWidth(width) if layout else 0
 
 
 def shrinking_area(contents: QWidget) -> QScrollArea:
     """Return an area that scrolls only if its contents cannot become smaller."""
-    page, area = _PanelPage(contents), QScrollArea()
-    column_layout(page, contents, margins=0)
-    area.setWidget(page)
-    area.setWidgetResizable(True)
-    area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+    area = QScrollArea()
+    _PanelPage(area).column.addWidget(contents)
     return area
 
 
@@ -101,6 +102,11 @@ class LazyPanel(QWidget):
         self._theme: Theme | None = None
         self._dressed: Theme | None = None
         self.is_seen = False
+        self.page: QWidget | None = None
+        """The parent of the panel, which exists when ``make`` is called.
+
+        Qt styles a widget again whenever an ancestor gets a parent. So a large panel begins in this widget.
+        """
         self.view: Any = None
         """The panel, which is a ``View``, or None if it was never shown.
 
@@ -130,9 +136,7 @@ class LazyPanel(QWidget):
         self.is_seen = seen
         if seen and self.view is None:
             with without_reader_events():
-                self.view = self._make()
-                self._add(self.view)
-            self.setFocusProxy(self.view)
+                self._create_view()
         self._update_view()
         if self.view is not None:
             self.view.show_seen(seen=seen)
@@ -147,11 +151,15 @@ class LazyPanel(QWidget):
         if self.view is not None:
             self.view.let_go()
 
-    def _add(self, view: View) -> None:
-        scrolled = shrinking_area(view)
+    def _create_view(self) -> None:
+        scrolled = QScrollArea(self)
+        self.page = page = _PanelPage(scrolled)
+        self.view = self._make()
+        page.column.addWidget(self.view)
         column_layout(self, scrolled, margins=0)
         # Without this call, Qt would show the new panel too late, after other pending events.
         scrolled.show()
+        self.setFocusProxy(self.view)
 
     def _update_view(self) -> None:
         view = self.view

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from raftviz.core.reference.catalogue import Clause, Slot
 from raftviz.raft.variants import CONDITION_RULES
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.plain_text import literal
@@ -38,26 +39,36 @@ class ClauseView(QWidget):
         self.sentence = Sentence(self.buttons)
         self.in_raft = text_label(tone="muted")
         self._rule = clause.slots[0].condition_rule
-        self.field = ConditionField(self._rule) if self._rule else None
-        below = column_layout(None, margins=(INDENT, 0, 0, 0), spacing=0)
-        column_layout(self, self.sentence, below, margins=0, spacing=1)
-        if self.field is not None:
-            below.addWidget(self.field)
+        self.field: ConditionField | None = None
+        """The field for a condition, which is created when it first opens."""
+        self._below = column_layout(None, self.in_raft, margins=(INDENT, 0, 0, 0), spacing=0)
+        column_layout(self, self.sentence, self._below, margins=0, spacing=1)
+
+    def _open_field(self) -> ConditionField:
+        self.is_writing = True
+        if self.field is None:
+            self.field = ConditionField(self._rule)
             self.field.edited.connect(self._write)
-        below.addWidget(self.in_raft)
+            self._below.insertWidget(0, self.field)
+            QWidget.setTabOrder(self.buttons[-1], self.field.line)
+        return self.field
 
     @property
     def has_error(self) -> bool:
         """Whether the open field contains no valid condition."""
         return self.is_writing and self.field is not None and not self.field.change
 
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        for button in self.buttons:
+            button.theme = theme
+
     def show_changes(self, changes: Changes) -> None:
         """Show the changes that belong to this clause."""
         self._changes, own = changes, changes_in(self.clause, changes)
+        for change in filter(is_written, own):
+            self._open_field().show_change(change)
         if self.field is not None:
-            for change in filter(is_written, own):
-                self.is_writing = True
-                self.field.show_change(change)
             if own != ((self.field.change,) if self.field.change else ()):
                 self.is_writing = False
             self.field.setHidden(not self.is_writing)
@@ -92,7 +103,7 @@ class ClauseView(QWidget):
         for option in slot.alternatives:
             tick = "\t✓ solved" if self._is_solved((option.change,)) else ""
             entries[option.wording + tick] = partial(self._choose, slot, option.change)
-        if self.field is not None:
+        if self._rule:
             entries[WRITE] = self._begin_writing
         group = QActionGroup(menu)
         current = WRITE if self.is_writing else slot.wording_with(self._changes)
@@ -113,11 +124,10 @@ class ClauseView(QWidget):
         self.chosen.emit(with_change(others, change) if change else others)
 
     def _begin_writing(self) -> None:
-        assert self.field is not None
-        self.is_writing = True
+        field = self._open_field()
         self._write()
-        self.field.setFocus()
-        self.field.line.selectAll()
+        field.setFocus()
+        field.line.selectAll()
 
     def _write(self) -> None:
         assert self.field is not None

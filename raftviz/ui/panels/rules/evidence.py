@@ -10,10 +10,11 @@ from raftviz.raft.variants.proofs.quorums import Quorums
 from raftviz.raft.variants.variant import Extension
 from raftviz.system.plurals import counted
 from raftviz.tools.search.verdict.model import Safety, Verdict, VerdictAnswer
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.layouts import column_layout, order_focus
 from raftviz.ui.panels.rules.game import RuleGame
 from raftviz.ui.panels.rules.quorum_ring import QuorumRing
 from raftviz.ui.panels.rules.story import StoryView
@@ -54,9 +55,25 @@ class EvidenceView(QWidget):
             tab.setCheckable(True)
             tab.setProperty("small", "true")
         self._tab_row, self.caption = FlowRow(*self.tabs), text_label(tone="strong")
-        self.story, self.ring = StoryView(), QuorumRing()
-        pictures = (self.story, 1), (self.ring, 1)
-        column_layout(self, self._tab_row, self.caption, *pictures, margins=0, spacing=4)
+        self.story: StoryView | None = None
+        """The view of the stories, which is created for the first one."""
+        self.ring = QuorumRing()
+        parts = self._tab_row, self.caption, (self.ring, 1)
+        self._column = column_layout(self, *parts, margins=0, spacing=4)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self.ring.theme = theme
+        if self.story is not None:
+            self.story.set_theme(theme)
+
+    def _story_view(self) -> StoryView:
+        if self.story is None:
+            self.story = StoryView()
+            self.story.set_theme(self.ring.theme)
+            self._column.addWidget(self.story, 1)
+            order_focus(self)
+        return self.story
 
     def show_evidence(self, evidence: list[Evidence]) -> None:
         """Offer this evidence, and show the first. If it is the same as before, the user's choice stays."""
@@ -81,10 +98,11 @@ class EvidenceView(QWidget):
             self.caption.setText(self.ring.accessibleName())
         elif story := evidence.story:
             self.answer = evidence
-            self.story.show_story(story, is_solution=RuleGame.can_start(evidence))
+            self._story_view().show_story(story, is_solution=RuleGame.can_start(evidence))
             size = counted(story.servers, "server")
             self.caption.setText(f"{_title(evidence)}, in a run with {size}:")
         for tab in self.tabs:
             tab.setChecked(tab is self.tabs[at])
-        self.story.setVisible(self.answer is not None)
+        if self.story is not None:
+            self.story.setVisible(self.answer is not None)
         self.ring.setVisible(self.answer is None)

@@ -57,7 +57,7 @@ class RulesView(View):
     """Emitted with the id of the lesson about a bug."""
 
     def __init__(self, context: AppContext, why_hidden: Callable[[Changes], str]) -> None:
-        super().__init__()
+        super().__init__(context.panels[PanelId.RULES].page)
         self._context, self._why_hidden, self._theme = context, why_hidden, LIGHT
         self.changes: Changes = ()
         self.verdict: Verdict | None = None
@@ -79,7 +79,7 @@ class RulesView(View):
         self._secrets: tuple[object, ...] = ()
         self._judging = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
         game = RuleGame(context)
-        self.sheet = RuleSheet(game.is_solved)
+        self.sheet = RuleSheet(self, game.is_solved)
         self.sheet.chosen.connect(self._choose)
         self.searches = SearchStrip(context, lambda: bool(why_hidden(self.changes)))
         self.buttons = RunButtons(context, game)
@@ -87,6 +87,7 @@ class RulesView(View):
         row_layout(self, (self.sheet, 5), (self.card, 8), margins=0, spacing=GAP)
         self.setFocusProxy(self.sheet)
         context.get(Activities).add_part(self._note_choice)
+        self._judge()  # Otherwise, Qt would first arrange all the parts that this call hides.
 
     def _create_card(self) -> None:
         self.code_link = link_button("Code", self.toggle_code)
@@ -102,7 +103,7 @@ class RulesView(View):
         self.sizes = SizeStrip()
         self.sizes.chosen.connect(self._choose_size)
         self.card = RuleVerdictCard(
-            self.searches, self.buttons, self._uses, self._links, self.sizes
+            self, self.searches, self.buttons, self._uses, self._links, self.sizes
         )
         self.card.evidence.chosen.connect(self._show)
         self.card.division_button.clicked.connect(self._toggle_division)
@@ -163,11 +164,8 @@ class RulesView(View):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
-        story, ring = self.card.evidence.story, self.card.evidence.ring
-        self._theme = story.picture.theme = story.moves.theme = theme
-        story.view.diagram.set_theme(theme)
-        ring.theme = self.sizes.theme = theme
-        for part in (self.sheet, self.card.bar, self.searches.bar):
+        self._theme = self.sizes.theme = theme
+        for part in (self.sheet, self.card.evidence, self.card.bar, self.searches.bar):
             part.set_theme(theme)
         self._show()
 

@@ -19,6 +19,8 @@ INDENT = 16
 _SIDE, _ABOVE, _LINE_GAP = 6, 1, 3
 """In pixels: the space around the words of a button, and between two lines."""
 
+_UNLIMITED_PX = 100_000
+
 _MARKER = "#FFC400"
 """The color of a highlighter pen."""
 
@@ -74,6 +76,8 @@ class Sentence(QWidget):
         self._parts: list[str | SlotButton] = []
         self._heights: dict[tuple[int, str], int] = {}
         """The height for each width and font, because Qt asks for it many times."""
+        self._widths: dict[str, list[int]] = {}
+        """The width of each part in an unlimited line, for each font."""
         for button in buttons:
             button.setParent(self)
         policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
@@ -84,7 +88,7 @@ class Sentence(QWidget):
         """Show a text in which each pair of braces stands for the next button."""
         unused = iter(self._buttons)
         words = re.findall(r"\{\} ?|[^ {]+ ?", template)
-        self._parts, self._heights = [], {}
+        self._parts, self._heights, self._widths = [], {}, {}
         for word in words:
             self._parts += (next(unused), word[2:]) if word.startswith("{}") else (word,)
         text = "".join(part if isinstance(part, str) else part.words for part in self._parts)
@@ -95,7 +99,18 @@ class Sentence(QWidget):
             button.setAccessibleDescription(text)
             button.update()
         self.updateGeometry()
-        self._arrange()
+        if not self.testAttribute(Qt.WidgetAttribute.WA_PendingResizeEvent):
+            self._arrange()
+
+    def _part_widths(self, metrics: QFontMetrics) -> list[int]:
+        if (font := self.font().key()) not in self._widths:
+            self._widths[font] = [
+                metrics.horizontalAdvance(part)
+                if isinstance(part, str)
+                else part.size_within(_UNLIMITED_PX).width()
+                for part in self._parts
+            ]
+        return self._widths[font]
 
     def _places(self, width: int) -> Iterator[tuple[str | SlotButton, QRect]]:
         metrics = QFontMetrics(changed_font(self.font(), READING_SCALE), self)
@@ -103,18 +118,18 @@ class Sentence(QWidget):
         # The punctuation after a button never begins a line.
         right = width - metrics.horizontalAdvance(", ")
         x, y, bottom = INDENT, 0, line
-        for part in self._parts:
-            if isinstance(part, str):
-                size = QSize(metrics.horizontalAdvance(part), line)
-            else:
-                size = part.size_within(right - INDENT)
+        for part, full_width in zip(self._parts, self._part_widths(metrics), strict=True):
+            length, height = full_width, line
+            if isinstance(part, SlotButton) and length > right - INDENT:
+                wrapped = part.size_within(right - INDENT)
+                length, height = wrapped.width(), wrapped.height()
             is_word = not isinstance(part, str) or bool(part.strip(" .,:;"))
-            if is_word and x > INDENT and (x + size.width() > right or bottom > y + 1.5 * line):
+            if is_word and x > INDENT and (x + length > right or bottom > y + 1.5 * line):
                 x, y = INDENT, bottom + _LINE_GAP
-            bottom = max(bottom, y + size.height())
+            bottom = max(bottom, y + height)
             top = bottom - line if isinstance(part, str) else y
-            yield part, QRect(x, top, size.width(), size.height())
-            x += size.width()
+            yield part, QRect(x, top, length, height)
+            x += length
 
     def _arrange(self) -> None:
         for part, place in self._places(self.width()):

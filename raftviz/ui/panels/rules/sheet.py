@@ -7,15 +7,37 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 
-from raftviz.core.reference.catalogue import SECTIONS, Clause, ClauseSection
+from raftviz.core.reference.catalogue import CLAUSES, SECTIONS, Clause, ClauseSection
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.qt.reader_events import without_reader_events
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
+from raftviz.ui.base.widgets.layouts import (
+    StretchingPageArea,
+    add_items,
+    column_layout,
+    order_focus,
+    row_layout,
+)
 from raftviz.ui.panels.rules.choice import Changes, changes_in
 from raftviz.ui.panels.rules.clause import ClauseView
+
+
+class _SectionView(QWidget):
+    """A heading with its clauses. It stays empty until it is first unfolded."""
+
+    def __init__(self, section: ClauseSection) -> None:
+        super().__init__()
+        self._section = section
+        self.clauses: list[ClauseView] = []
+
+    def fill(self, create: Callable[[Clause], ClauseView]) -> None:
+        """Create the heading, and the view of each clause."""
+        self.clauses = [*map(create, self._section.clauses)]
+        heading = text_label(self._section.title.upper(), tone="muted", scale=0.9, bold=True)
+        column_layout(self, heading, *self.clauses, margins=0, spacing=5)
 
 
 class RuleSheet(QFrame):
@@ -24,11 +46,12 @@ class RuleSheet(QFrame):
     chosen = Signal(object)
     """Emitted with all changes, after the user has changed a clause or undone all changes."""
 
-    def __init__(self, is_solved: Callable[[Changes], bool]) -> None:
-        super().__init__()
+    def __init__(self, parent: QWidget, is_solved: Callable[[Changes], bool]) -> None:
+        super().__init__(parent)
         self.setProperty("card", "true")
-        self.clauses: list[ClauseView] = []
-        self._sections = {part.title: self._section(part, is_solved) for part in SECTIONS}
+        self._is_solved, self._theme = is_solved, LIGHT
+        self._changes: Changes = ()
+        self._sections = {section.title: _SectionView(section) for section in SECTIONS}
         folded = [section.title for section in SECTIONS if section.is_folded]
         self.folds = {title: link_button("", partial(self._toggle, title)) for title in folded}
         self.undo = link_button("Undo all changes", self._undo)
@@ -37,9 +60,9 @@ class RuleSheet(QFrame):
         policy.setRetainSizeWhenHidden(True)
         self.undo.setSizePolicy(policy)
         page, self._area = QWidget(), StretchingPageArea()
-        main = (widget for title, widget in self._sections.items() if title not in folded)
+        main = [widget for title, widget in self._sections.items() if title not in folded]
         links, others = FlowRow(*self.folds.values()), map(self._sections.get, folded)
-        column_layout(page, *main, links, *others, None, margins=(0, 0, 10, 0), spacing=12)
+        column = column_layout(page, margins=(0, 0, 10, 0), spacing=12)
         self._area.show_page(page)
         self._area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self._heading = text_label("The rules of Raft", scale=1.5, bold=True, wraps=False)
@@ -53,19 +76,25 @@ class RuleSheet(QFrame):
         self.unapplied.hide()
         parts = self._top, (self._area, 1), self.unapplied
         column_layout(self, *parts, margins=(22, 14, 6, 10), spacing=8)
+        # The contents come last, because each new parent would style them again.
+        add_items(column, *main, links, *others, None)
+        for section in main:
+            section.fill(self._create_clause)
+        order_focus(page)
         self.setFocusProxy(self.clauses[0].buttons[0])
         for title in folded:
             self._fold(title, is_folded=True)
 
-    def _section(self, section: ClauseSection, is_solved: Callable[[Changes], bool]) -> QWidget:
-        views = [ClauseView(clause, is_solved) for clause in section.clauses]
-        for view in views:
-            view.chosen.connect(self.chosen)
-        self.clauses += views
-        widget = QWidget()
-        heading = text_label(section.title.upper(), tone="muted", scale=0.9, bold=True)
-        column_layout(widget, heading, *views, margins=0, spacing=5)
-        return widget
+    def _create_clause(self, clause: Clause) -> ClauseView:
+        view = ClauseView(clause, self._is_solved)
+        view.chosen.connect(self.chosen)
+        view.set_theme(self._theme)
+        return view
+
+    @property
+    def clauses(self) -> list[ClauseView]:
+        """The clauses of the sections that have been shown."""
+        return [view for section in self._sections.values() for view in section.clauses]
 
     @property
     def has_error(self) -> bool:
@@ -74,9 +103,10 @@ class RuleSheet(QFrame):
 
     def show_changes(self, changes: Changes) -> None:
         """Mark the changed rules, and unfold their sections."""
+        self._changes = changes
         for view in self.clauses:
             view.show_changes(changes)
-        self._unfold([view.clause for view in self.clauses if changes_in(view.clause, changes)])
+        self._unfold([clause for clause in CLAUSES if changes_in(clause, changes)])
         self.undo.setVisible(bool(changes) or self.has_error)
 
     def close_fields(self) -> None:
@@ -86,15 +116,16 @@ class RuleSheet(QFrame):
 
     def reveal(self, clause: Clause) -> None:
         """Scroll to a clause, and give it the keyboard focus."""
-        view = next(view for view in self.clauses if view.clause is clause)
         self._unfold([clause])
+        view = next(view for view in self.clauses if view.clause is clause)
         max(view.buttons, key=lambda button: button.is_changed).setFocus()
         self._scroll_to(view)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
-        for button in (button for view in self.clauses for button in view.buttons):
-            button.theme = theme
+        self._theme = theme
+        for view in self.clauses:
+            view.set_theme(theme)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -122,7 +153,14 @@ class RuleSheet(QFrame):
                 self._fold(section.title, is_folded=False)
 
     def _fold(self, title: str, *, is_folded: bool) -> None:
-        self._sections[title].setHidden(is_folded)
+        section = self._sections[title]
+        if not (is_folded or section.clauses):
+            with without_reader_events():
+                section.fill(self._create_clause)
+                for view in section.clauses:
+                    view.show_changes(self._changes)
+            order_focus(self._area)
+        section.setHidden(is_folded)
         self.folds[title].setText(f"{title} {'▸' if is_folded else '▾'}")
         self.folds[title].setAccessibleName(f"{'Show' if is_folded else 'Hide'} {title}")
 

@@ -25,7 +25,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.fonts import changed_font
-from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -200,6 +200,11 @@ class StoryView(QWidget):
         self.moves_link.setProperty("accent", "true")
         link = row_layout(None, self.moves_link, None, margins=0)
         column_layout(self, (self.view, 1), self.moves, link, margins=0, spacing=4)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self.picture.theme = self.moves.theme = theme
+        self.view.diagram.set_theme(theme)
 
     def _toggle_moves(self) -> None:
         self._wants_moves = not self._wants_moves

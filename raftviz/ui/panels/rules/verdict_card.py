@@ -15,7 +15,7 @@ from raftviz.ui.base.widgets.background_job import ThinProgressBar
 from raftviz.ui.base.widgets.buttons import OptionButton, tool_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
-from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
+from raftviz.ui.base.widgets.layouts import StretchingPageArea, add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.panels.rules.evidence import EvidenceView, evidence_for
 
@@ -56,8 +56,8 @@ class AnswerText(QWidget):
 class RuleVerdictCard(QFrame):
     """Shows what the page tells it to show. ``footer`` are the rows at the bottom, which never scroll."""
 
-    def __init__(self, *footer: QWidget) -> None:
-        super().__init__()
+    def __init__(self, parent: QWidget, *footer: QWidget) -> None:
+        super().__init__(parent)
         self.setProperty("card", "true")
         self.division, self.division_button = text_label(), OptionButton()
         self.division_button.setProperty("small", "true")
@@ -74,11 +74,11 @@ class RuleVerdictCard(QFrame):
         self._html = ""
         self._empty, page, self._area = QWidget(), QWidget(), StretchingPageArea()
         body = (self.evidence, 1), (self.article, 1), (self._empty, 1)
-        column_layout(
-            page, self._division_box, *self.answers, self.bar, *body, margins=0, spacing=8
-        )
+        column = column_layout(page, margins=0, spacing=8)
         self._area.setAccessibleName("Verdict")
         self._area.show_page(page)
+        self._area.setParent(self)  # A later change of the parent would style all contents again.
+        add_items(column, self._division_box, *self.answers, self.bar, *body)
         close = self.close_button, 0, Qt.AlignmentFlag.AlignTop
         top = row_layout(None, (self._area, 1), close, spacing=0)
         column_layout(self, (top, 1), 4, *footer, margins=(24, 14, 14, 6), spacing=4)

@@ -5,7 +5,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu
 
-from raftviz.core.reference.catalogue import place_of
+from raftviz.core.reference.catalogue import SECTIONS, place_of
 from raftviz.ui.panels.rules.clause import WRITE, ClauseView
 from raftviz.ui.panels.rules.panel import RulesView
 from tests.ui.user import Person
@@ -25,7 +25,11 @@ def click(button: QAbstractButton) -> None:
 
 
 def clause_of(person: Person, change: str) -> ClauseView:
-    return next(view for view in page(person).sheet.clauses if view.clause is place_of(change)[0])
+    """Return the view of a change's clause. If its section has never been shown, unfold it."""
+    sheet, clause = page(person).sheet, place_of(change)[0]
+    if not any(view.clause is clause for view in sheet.clauses):
+        sheet.folds[next(part.title for part in SECTIONS if clause in part.clauses)].click()
+    return next(view for view in sheet.clauses if view.clause is clause)
 
 
 def menu_entries() -> dict[str, QAction]:
@@ -57,9 +61,7 @@ def choose(person: Person, change: str) -> None:
 
 def write(person: Person, rule: str, text: str) -> ClauseView:
     """Replace the condition of a rule by typing. The page has no time to calculate a verdict."""
-    view = next(
-        view for view in page(person).sheet.clauses if view.clause is place_of(f"{rule}:")[0]
-    )
+    view = clause_of(person, f"{rule}:")
     if not view.is_writing:
         view.buttons[0].click()
         pick(person, WRITE)
