@@ -58,6 +58,8 @@ class DatabaseFile:
         version.
         """
         self._memory: sqlite3.Connection | None = None
+        self._reader: sqlite3.Connection | None = None
+        """The connection that the queries share during ``reading``."""
         self._copied: object = None
         """The time and the size of the file with older tables, if the database in memory is its copy."""
         self._unsaved: list[Statement] = []
@@ -80,6 +82,20 @@ class DatabaseFile:
         if self.has_postponed:
             self.execute("SELECT 1")  # Each statement first writes the waiting ones.
 
+    @contextmanager
+    def reading(self) -> Iterator[None]:
+        """Let the queries of a block share one connection, until a change or an error occurs."""
+        import sqlite3
+
+        self.execute("SELECT 1")  # Find out whether the data is in the file or in memory.
+        with ExitStack() as stack:
+            with suppress(sqlite3.Error, *_PROBLEMS):
+                self._reader = self._memory or stack.enter_context(self._connected())
+            try:
+                yield
+            finally:
+                self._reader = None
+
     def execute(self, statement: str, *values: object) -> list[tuple[Any, ...]]:
         """Run one SQL statement, and return the rows of its result."""
         return self._run([(statement, values)], is_query=statement.startswith("SELECT"))
@@ -91,6 +107,10 @@ class DatabaseFile:
     def _run(self, statements: list[Statement], *, is_query: bool) -> list[tuple[Any, ...]]:
         import sqlite3
 
+        if is_query and self._reader is not None:
+            with suppress(sqlite3.Error, *_PROBLEMS):  # The second attempt handles the error.
+                return self._reader.execute(*statements[0]).fetchall()
+        self._reader = None
         changes = [*self._unsaved, *statements]
         if not self._is_lost:
             try:

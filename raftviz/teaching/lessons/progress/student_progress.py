@@ -1,6 +1,7 @@
 """The students and their progress in each lesson: finished steps, answers and solved challenges."""
 
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import AbstractContextManager
 from io import StringIO
 from pathlib import Path
 from typing import Any
@@ -210,6 +211,10 @@ class ProgressStore:
                 self._insert("step", self.student, other.name, FINISHED)
 
     # Read the progress of students
+
+    def reading(self) -> AbstractContextManager[None]:
+        """Return a context in which many queries open the file only once."""
+        return self._file.reading()
 
     def standing(self, lesson: LessonIds, student: str | None = None) -> LessonProgress:
         """Return the progress of a student in this lesson. By default, this is the current student.

@@ -28,6 +28,7 @@ from raftviz.ui.teaching.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTI
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
+    from raftviz.ui.teaching.home.lesson_sheets import LessonSheets
     from raftviz.ui.teaching.home.page import HomePage
     from raftviz.ui.teaching.home.practice_sheets import PracticeSheets
     from raftviz.ui.teaching.practice.controller import PracticeController
@@ -173,9 +174,14 @@ class HomeController(QObject):
                 job_sheet(id_, self._context, page.wanted, self._start_cluster, lambda: self._theme)
             )
         else:
-            from raftviz.ui.teaching.home.lesson_sheets import LessonSheets
+            page.show_sheet(self._lesson_sheets.sheet(id_))
 
-            page.show_sheet(LessonSheets(self._context, page.wanted).sheet(id_))
+    @cached_property
+    def _lesson_sheets(self) -> "LessonSheets":
+        from raftviz.ui.teaching.home.lesson_sheets import LessonSheets
+
+        assert self.page is not None
+        return LessonSheets(self._context, self.page.wanted)
 
     def _practice_sheets(self, page: "HomePage") -> "PracticeSheets":
         from raftviz.ui.teaching.home.practice_sheets import PracticeSheets

@@ -44,6 +44,7 @@ class CourseSheet(HomeSheet):
         button.setAccessibleDescription(following.state)
         button.setProperty("primary", "true")
         button.setProperty("compact", "true")
+        self.head.setDirection(self.head.Direction.LeftToRight)
         self.head.setSpacing(GAP)
         self.head.setStretch(0, 1)
         self.head.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)

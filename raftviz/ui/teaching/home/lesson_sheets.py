@@ -1,7 +1,7 @@
 """The sheets that list lessons: the course, an optional chapter, the tests, and the user's own lessons."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -26,6 +26,7 @@ from raftviz.teaching.lessons.progress.course import (
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.teaching.practice.schedule import Mastery, standings
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
@@ -54,29 +55,25 @@ class LessonSheets:
     def __init__(self, context: AppContext, wanted: HomeRequests) -> None:
         self._context, self._wanted = context, wanted
         self._progress = context.get(LessonController).progress
+        self._course_sheet: HomeSheet | None = None
+        self._course_contents: object = None
+        """All values from which the sheet of the course was built."""
 
     def sheet(self, id_: str) -> HomeSheet:
         """Return the sheet with this id. The title of a chapter of the course leads to the course."""
         create = {TESTS: self._tests, OWN_LESSONS: self._own}.get(id_)
-        if create is None and id_ not in _TOPICS:
-            return self._course()
-        sheet = create() if create else self._optional(id_)
+        with self._progress.store.reading():
+            if create is None and id_ not in _TOPICS:
+                return self._course()
+            sheet = create() if create else self._optional(id_)
         sheet.column.addStretch(1)
         return sheet
 
     def _course(self) -> HomeSheet:
+        """Return the sheet of the last visit, or a new one if its contents have changed."""
         store, preferences = self._progress.store, self._context.preferences
         course = Course(store, preferences.lesson_folders)
         chapters, following = course.chapters, course.next_step(preferences.last_opened)
-        cards = [
-            chapter_card(
-                title,
-                [self._row(item, following) for item in items if not item.is_challenge],
-                [self._row(item, following) for item in items if item.is_challenge],
-            )
-            for title, items in chapters.items()
-            if title not in (*_TOPICS, BUG_HUNTS)
-        ]
         due = sum(rule.mastery is Mastery.DUE for rule in standings(store, time.time()).values())
         practice = f"{counted(due, 'rule')} to repeat" if due else "Rounds and puzzles"
         cases, needed = chapters[CASES], course.needed_lessons
@@ -89,6 +86,30 @@ class LessonSheets:
             (FURTHER_TOPICS, FURTHER_TOPICS, _progress_text(chapters[FURTHER_TOPICS]) or further),
             (TESTS, "Test yourself", "Final test, bug of the week"),
         )
+        contents = chapters, following, entrances, word_scale()
+        if self._course_sheet is None or contents != self._course_contents:
+            if self._course_sheet is not None:
+                self._course_sheet.deleteLater()
+            self._course_contents = contents
+            self._course_sheet = self._build_course(chapters, following, entrances)
+            self._course_sheet.is_kept = True
+        return self._course_sheet
+
+    def _build_course(
+        self,
+        chapters: dict[str, list[CourseItem]],
+        following: CourseItem | None,
+        entrances: Sequence[tuple[str, str, str]],
+    ) -> HomeSheet:
+        cards = [
+            chapter_card(
+                title,
+                [self._row(item, following) for item in items if not item.is_challenge],
+                [self._row(item, following) for item in items if item.is_challenge],
+            )
+            for title, items in chapters.items()
+            if title not in (*_TOPICS, BUG_HUNTS)
+        ]
         tiles = [
             Tile(id_, title, about, partial(self._wanted.sheet.emit, id_)).arrange()
             for id_, title, about in entrances

@@ -45,6 +45,8 @@ class HomePage(WindowCover):
         super().__init__()
         plain_text.install()
         self._preferences, self.store, self.theme = preferences, store, theme
+        self.sheet: HomeSheet
+        self._overview: Overview | None = None
         self.cluster: HomeCluster | None = None
         self.wanted = HomeRequests(self)
         self.shortcuts: Collection[QKeySequence] = ()
@@ -54,6 +56,11 @@ class HomePage(WindowCover):
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.area = StretchingPageArea()
         self.area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        # Sheets never leave this widget, because Qt would style them again for each new parent.
+        holder = QWidget()
+        self._sheets = column_layout(holder, margins=0)
+        self.area.show_page(holder)
+        holder.setAutoFillBackground(False)
         self.message = text_label(tone="strong")
         """Shows what the status bar says, because the page covers it."""
         self.message.setContentsMargins(40, 8, 40, 10)
@@ -77,26 +84,36 @@ class HomePage(WindowCover):
             self.cluster.set_look(theme, reduced_motion=self._preferences.reduced_motion)
 
     def _place_cluster(self) -> None:
-        """Show the cluster on the overview. While another sheet is shown, keep it hidden."""
-        if self.cluster is None:
-            return
-        self.cluster.setParent(self)
-        if isinstance(self.sheet, Overview):
-            self.sheet.cluster_place.addWidget(self.cluster)
-        self.cluster.setVisible(isinstance(self.sheet, Overview))
+        if self.cluster is not None and self._overview is not None:
+            self._overview.cluster_place.addWidget(self.cluster)
+            self.cluster.show()
 
     @without_reader_events()
     def show_overview(self) -> None:
         """Show the overview with the current progress and the recent files."""
-        self.show_sheet(Overview(self._preferences, self.store, self.wanted))
+        if self._overview is not None:
+            self._overview.deleteLater()
+        with self.store.reading():
+            self._overview = Overview(self._preferences, self.store, self.wanted)
+        self._overview.is_kept = True  # It holds the cluster while other sheets are shown.
+        self.show_sheet(self._overview)
 
+    @without_reader_events()
     def show_sheet(self, sheet: HomeSheet) -> None:
         """Replace the sheet, and give its first button the focus."""
-        self.sheet = sheet
         self.setFocus()
-        self.area.show_page(sheet)
-        self._place_cluster()
-        sheet.setAutoFillBackground(False)
+        if self._sheets.count():
+            self.sheet.hide()
+            self._sheets.removeWidget(self.sheet)
+            if not self.sheet.is_kept:
+                self.sheet.deleteLater()  # One of its buttons may still be handling a key.
+        self.sheet = sheet
+        sheet.way_back.hide()
+        self._sheets.addWidget(sheet)
+        if sheet is self._overview:
+            self._place_cluster()
+        sheet.show()
+        self.area.verticalScrollBar().setValue(0)
         self.show_message("")
         self.focus_on("")
         self.sheet_shown.emit()

@@ -68,6 +68,8 @@ class HomeSheet(QWidget):
     ) -> None:
         super().__init__()
         self.id = id_
+        self.is_kept = False
+        """Whether the sheet is only hidden when the user leaves it. Its creator then deletes it."""
         self.up_id, up_title = up
         self.main_button: QAbstractButton | None = None
         """The button that has the focus at first."""
@@ -95,7 +97,6 @@ class HomeSheet(QWidget):
         row_layout(
             self, None, (contents, 1000), None, margins=(_MARGIN, 22, _MARGIN, 14), spacing=0
         )
-        self.way_back.hide()
 
     @property
     def contents_width(self) -> int:

@@ -198,3 +198,27 @@ def test_a_read_only_file_is_reported_and_its_progress_is_shown(
     assert progress.check().endswith(f"{path} is read-only.")
     assert progress.standing(TERMS).steps == {"one"}
     assert can_complete_step(progress)
+
+
+def test_the_queries_of_one_reading_do_not_open_the_file_again(
+    path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    progress = ProgressStore(path)
+    with progress.reading():
+        monkeypatch.setattr(DatabaseFile, "_connected", lambda _: pytest.fail("opened again"))
+        assert progress.standing(TERMS).steps == {"one"}
+
+
+def test_a_reading_sees_the_change_that_creates_the_file(tmp_path: Path) -> None:
+    progress = ProgressStore(tmp_path / "new.sqlite")
+    with progress.reading():
+        assert can_complete_step(progress)
+
+
+def test_a_lock_during_a_reading_is_reported(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(database_file, "LOCK_WAIT_S", 0)
+    progress = ProgressStore(path)
+    with progress.reading(), closing(sqlite3.connect(path, isolation_level=None)) as base:
+        base.execute("BEGIN EXCLUSIVE")
+        progress.standing(TERMS)
+    assert progress.problem

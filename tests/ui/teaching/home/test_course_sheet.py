@@ -1,6 +1,7 @@
 """The sheet that shows the course."""
 
 import pytest
+from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
@@ -127,3 +128,16 @@ def test_each_further_lesson_shows_its_sentence(person: Person) -> None:
     tiles = person.home("Think further")
     for name in (found.name for found in shipped_summaries() if found.part == "Think further"):
         assert tiles[name].about.text().splitlines()[0] == read_file(find_lesson(name)).about != ""
+
+
+def test_a_second_visit_builds_no_new_sheet(person: Person) -> None:
+    row = person.home("learn")["partitions"]
+    person.home("")
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    assert person.home("learn")["partitions"] is row
+
+
+def test_a_second_visit_shows_the_new_progress(person: Person) -> None:
+    person.home("learn")
+    complete_steps(person.window.lessons.progress.store, "partitions", 2)
+    assert person.home("learn")["partitions"].about.text().startswith("Step 3/")

@@ -126,7 +126,7 @@ def test_the_play_bar_has_no_count_against_raft(person: Person) -> None:
 def test_home_leads_back_to_the_challenge(person: Person) -> None:
     home = person.window.context.get(HomeController)
     home.show()
-    buttons = home.page.findChildren(QAbstractButton)
+    buttons = home.page.sheet.findChildren(QAbstractButton)
     assert any("Back to the challenge" in button.text() for button in buttons)
 
 
