@@ -11,25 +11,31 @@ from raftviz.ui.base.session.controller import SessionController
 _PAUSE_MS = 50
 """The time between two steps of the preparation, in which the window can respond."""
 
-_LESSON_MODULES = (
-    "raftviz.teaching.lessons.parsing.parser",
-    "raftviz.teaching.lessons.running.runner",
-    "raftviz.teaching.lessons.library.catalog",
-    "raftviz.ui.teaching.lessons.column.panel",
-    "raftviz.ui.teaching.home.lesson_sheets",
-)
-"""The modules that opening a lesson imports."""
-
 _MODULES = (
-    "raftviz.ui.panels.why.page",
-    "numpy",
-    "pyqtgraph",
-    "raftviz.ui.panels.plots.panel",
-    "raftviz.ui.tools.experiments.panel",
-    "raftviz.ui.tools.experiments.study_page",
-    "raftviz.ui.tools.futures.panel",
+    "teaching.lessons.parsing.case_parser",
+    "teaching.lessons.parsing.parser",
+    "teaching.lessons.running.runner",
+    "teaching.lessons.library.catalog",
+    "ui.stories.player",
+    "files.page_file",
+    "teaching.classes.slide_text",
+    "ui.teaching.lessons.column.step_page",
+    "ui.teaching.lessons.column.panel",
+    "ui.teaching.home.lesson_sheets",
+    "tools.search.verdict.judge",
+    "ui.panels.rules.searches",
+    "ui.panels.rules.panel",
+    "ui.teaching.share.animation",
+    "ui.teaching.share.stop_painter",
+    "ui.teaching.classes.slide_show",
+    "ui.tools.experiments.study_page",
+    "ui.panels.why.page",
+    "ui.tools.futures.panel",
 )
-"""The modules whose import takes long, in the order in which they need each other."""
+"""The modules of raftviz that the first clicks need, in steps that each take about one frame.
+
+None of them may import pyqtgraph, because its import cannot be divided and would freeze the window.
+"""
 
 
 class PanelPreparation(QObject):
@@ -53,10 +59,8 @@ class PanelPreparation(QObject):
 
 def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     """Perform one step of the preparation for each item. The item names the step."""
-    for module in (*_LESSON_MODULES, *_MODULES):
-        while module in _MODULES and is_home_playing():  # These imports would stop its motions.
-            yield "waiting"
-        import_module(module)
+    for module in _MODULES:
+        import_module(f"raftviz.{module}")
         yield module
     from raftviz.teaching.lessons.library.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
         lessons_in,
@@ -65,5 +69,7 @@ def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     )
 
     for path in lessons_in(shipped_folder()):
+        while is_home_playing():  # Reading all lessons would disturb its motions.
+            yield "waiting"
         read_listed_file(path)
         yield path.name

@@ -1,5 +1,8 @@
 """Tests of the work that the window does for its panels while the user does nothing."""
 
+import subprocess
+import sys
+
 import pytest
 from pytestqt.qtbot import QtBot
 
@@ -37,3 +40,14 @@ def test_nothing_is_prepared_during_playback(
     preparation._work()
     assert list(preparation._steps) == ["a step"]
     controller.deleteLater()
+
+
+@pytest.mark.long
+def test_the_preparation_imports_the_rules_but_not_pyqtgraph() -> None:
+    code = (
+        "import sys; from raftviz.ui.shell.panel_preparation import _steps;"
+        "list(_steps(bool)); print(*sys.modules)"
+    )
+    loaded = subprocess.check_output([sys.executable, "-c", code], text=True).split()
+    rules = "raftviz.ui.panels.rules.panel"
+    assert {rules, "pyqtgraph"}.intersection(loaded) == {rules}
