@@ -16,7 +16,6 @@ from raftviz.ui.base.qt.key_events import shortcut_of
 from raftviz.ui.base.qt.menu_keys import keep_for_text
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
-from raftviz.ui.base.session.action_table import ActionTable
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
@@ -52,6 +51,7 @@ class MainWindow(WindowParts):
     @without_reader_events()
     def build(self, controller: "SessionController") -> None:
         """Create the widgets and the controllers. The window can be visible already."""
+        from raftviz.ui.base.session.action_table import ActionTable
         from raftviz.ui.base.session.app_context import AppContext
         from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
         from raftviz.ui.panels.compare.controller import CompareController

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from importlib import import_module
+from inspect import getmembers
 
 from PySide6.QtCore import QObject, QTimer
 
@@ -61,6 +62,10 @@ def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     """Perform one step of the preparation for each item. The item names the step."""
     for module in _MODULES:
         import_module(f"raftviz.{module}")
+        yield module
+    # PySide creates each class at its first use, and the import of pyqtgraph uses all of them.
+    for module in ("QtCore", "QtGui", "QtWidgets"):
+        getmembers(import_module(f"PySide6.{module}"))
         yield module
     from raftviz.teaching.lessons.library.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
         lessons_in,
