@@ -29,7 +29,7 @@ from raftviz.core.session.news import (
 from raftviz.core.session.spoiler_guard import SpoilerGuard
 from raftviz.core.session.steps import MOST_SKIPPED, is_write_next, step_over_move
 from raftviz.core.session.undo import Cursor
-from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at
+from raftviz.core.session.waves import Wave, ends_wave, is_wave_news, wave_at, wave_reach
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.staging import Staging
@@ -75,7 +75,7 @@ class HistoryCursor(BranchSimulator):
         self._has_news_ahead = lru_cache(maxsize=1)(
             lambda moment, is_news, _tells_waves: any(map(is_news, moments_ahead(moment)))
         )
-        self._wave_at = lru_cache(maxsize=1)(wave_at)
+        self._wave_at = lru_cache(maxsize=2)(wave_at)
         self._stepped_to: Cursor | None = None
 
     def second_cursor(self) -> "HistoryCursor":
@@ -171,7 +171,12 @@ class HistoryCursor(BranchSimulator):
         if not self.tells_waves or moment.network.is_whiteboard:
             return None
         violating = frozenset(violation.event for violation in self.violations)
-        return self._wave_at(moment, violating, self.count)
+        # Most waves end soon. Later events then do not matter, and the cached wave stays valid.
+        reach = wave_reach(moment)
+        until = min(self.count, moment.count + 2 * reach)
+        wave = self._wave_at(moment, violating, until)
+        can_continue = wave is not None and wave.end.count + reach > until
+        return self._wave_at(moment, violating, self.count) if can_continue else wave
 
     @property
     def told_moment(self) -> Moment:
