@@ -40,6 +40,11 @@ class ViewUpdater(QObject):
             lambda: window.stage.set_question(controller.stage_question)
         )
         controller.picture_focus_wanted.connect(window.stage.focus_question)
+        controller.is_view_calm = self._is_calm
+
+    def _is_calm(self) -> bool:
+        """Return whether few frames are enough. The charts in the drawer scroll, so they need all frames."""
+        return not self._window.play_bar.is_drawer_open and self._window.stage.is_calm()
 
     def show_session(self) -> None:
         """Update all widgets, because another session is open."""

@@ -72,7 +72,7 @@ class Stage(QWidget):
         self._decided: Moment | None = None
         """The moment of the last decision. When the whole cluster appears, earlier motions have ended."""
         self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=REST_MS)
-        self._rest.valueChanged.connect(self._show_frame)
+        self._rest.valueChanged.connect(self._continue_motions)
         self._rest.finished.connect(self._settle)
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
@@ -154,6 +154,10 @@ class Stage(QWidget):
         else:
             self._settle()
 
+    def _continue_motions(self) -> None:
+        if (picture := self.canvas.picture) and picture.has_motion:
+            self._show_frame()
+
     def _settle(self) -> None:
         self._settled = self._moment.count if self._moment else 0
         self._show_frame()
@@ -192,6 +196,11 @@ class Stage(QWidget):
         )
         if can_change and (before is None or before.state is not frame.state):
             self._place_parts()
+
+    def is_calm(self) -> bool:
+        """Return whether the ring is visible, and only heartbeats and timers move on it."""
+        picture = self.canvas.picture if self.canvas.isVisible() else None
+        return picture is not None and picture.is_calm
 
     def set_pointing(self, *, pointing: bool) -> None:
         """Set whether a teacher chooses what to act on. Then no diagram covers the servers."""

@@ -333,6 +333,7 @@ class SessionController(SessionSelector):
     def _play_frame(self) -> None:
         if not self._skip_unseen_time():
             self.tick()
+            self._choose_frame_rate()
 
     def tick(self) -> None:
         """Advance the simulation by the time since the last frame, multiplied by the speed."""

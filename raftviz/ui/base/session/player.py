@@ -16,6 +16,9 @@ from raftviz.core.sim.history import Branch
 FRAME_MS = 16
 """The interval between two frames in ms: about 60 frames per second."""
 
+CALM_FRAME_MS = 33
+"""The interval while only heartbeats and timers move: about 30 frames per second."""
+
 _WAITING_MS = 200
 """While no window shows the session, the playback checks at this interval whether it can continue."""
 
@@ -69,6 +72,8 @@ class SessionPlayer(QObject):
         self._idle.timeout.connect(self._work)
         self._work_left: Callable[[], object] | None = None
         self._views: list[QWidget] = []
+        self.is_view_calm: Callable[[], bool] = lambda: False
+        """Returns whether only heartbeats and timers move in the window."""
 
     def add_view(self, view: QWidget) -> None:
         """Note that the window of this widget shows the session, until the widget is deleted."""
@@ -90,6 +95,15 @@ class SessionPlayer(QObject):
         self._timer.setInterval(_WAITING_MS if waits else FRAME_MS)
         self._last_s = max(self._last_s, self.clock())  # ``hold`` can have set a later time.
         return True
+
+    def _choose_frame_rate(self) -> None:
+        """Halve the frame rate in calm free play at *Auto*. Elsewhere, a heartbeat can be the topic."""
+        session = self.session
+        is_taught = session.spoilers.has_author or session.spoilers.is_slide
+        is_calm = session.plays_with_holds and not is_taught and self.is_view_calm()
+        interval = CALM_FRAME_MS if is_calm else FRAME_MS
+        if interval != self._timer.interval():  # Setting the interval restarts the timer.
+            self._timer.setInterval(interval)
 
     def show_status(self, text: str) -> None:
         """Show a sentence in the status bar."""

@@ -68,6 +68,7 @@ class PlayBar(QFrame):
         self.drawer = tool_button("Diagram ▴", tip=tip, name="Diagram")
         self.drawer.setObjectName("drawer")
         self.drawer.clicked.connect(self._toggle_drawer)
+        self.is_drawer_open = False
         context.arrangement.changed.connect(self._show_drawer)
         for button in (back, step, self.time, self.speed, self.drawer):
             button.setProperty("bare", "true")
@@ -113,7 +114,8 @@ class PlayBar(QFrame):
 
     def _show_drawer(self) -> None:
         """Let the arrow point in the direction in which a click moves the drawer."""
-        self.drawer.setText("Diagram ▾" if self._drawer_panel() else "Diagram ▴")
+        self.is_drawer_open = bool(self._drawer_panel())
+        self.drawer.setText("Diagram ▾" if self.is_drawer_open else "Diagram ▴")
 
     def _drawer_panel(self) -> str:
         """Return the id of the panel in the open drawer, or an empty text."""

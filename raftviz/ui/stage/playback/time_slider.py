@@ -106,6 +106,7 @@ class TimeSlider(QWidget):
         """The number of events from which the spans and the milestones come."""
         self._marks: list[tuple[float, Milestone]] = []
         self._marks_of: tuple[object, ...] = ()
+        self._shown: tuple[object, ...] = ()
         self._reader = QTimer(self, singleShot=True, interval=0)
         self._reader.timeout.connect(self._follow_session)
         self._is_dragging = False
@@ -155,7 +156,19 @@ class TimeSlider(QWidget):
             self._begin, self._head = branch.begins_us, max(reached, moment.time_us)
             if (distance := self._distance(self._head)) >= self._length:
                 self._length = max(_SHORTEST_US, round(_HEADROOM * distance))
-        self.update()
+        self._repaint_if_changed()
+
+    def _repaint_if_changed(self) -> None:
+        """Paint the slider again. During playback, most frames would not change a pixel of it."""
+        session, moment = self._controller.session, self._moment
+        ratio, labels, newest = self.devicePixelRatio(), self.labels(), self._spans[-1:]
+        places = [self._handle_x, self.x_of(self._head), *(box.x() for box, _, _ in labels)]
+        places += [self._x_after(span.count) for span in newest]
+        contents = newest, len(self._milestones), [name for _, name, _ in labels]
+        shown = [round(x * ratio) for x in places], contents, moment.branch, moment.secrecy
+        if shown != self._shown or not session.is_time_moving:
+            self._shown = shown
+            self.update()
 
     def _read_events(self, count: int) -> None:
         """Read the terms and the marks of the first ``count`` events. Read a long branch in steps."""
@@ -206,6 +219,11 @@ class TimeSlider(QWidget):
         if self._move_ends:
             return self.x_of(moves_after(self._move_ends, count))
         return self.x_of(self._moment.branch.time_at(count))
+
+    @property
+    def _handle_x(self) -> float:
+        moment = self._moment
+        return self._x_after(moment.count) if self._move_ends else self.x_of(moment.time_us)
 
     def parts(self) -> list[tuple[float, float, int, tuple[str, ...]]]:
         """Return both ends, the term of the color and the wordings of each part. The term 0 is gray."""
@@ -299,10 +317,9 @@ class TimeSlider(QWidget):
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
         """Paint the track, the marks and the handle. The track is a thin line where nothing is known yet."""
-        theme, scale, y, moment = self._theme, word_scale(), self.height() / 2, self._moment
+        theme, scale, y = self._theme, word_scale(), self.height() / 2
         top, radius = y - _TRACK * scale / 2, _MARK * scale
-        x = self._x_after(moment.count) if self._move_ends else self.x_of(moment.time_us)
-        handle = QRectF(x - 1.5 * scale, 3, 3 * scale, self.height() - 6)
+        handle = QRectF(self._handle_x - 1.5 * scale, 3, 3 * scale, self.height() - 6)
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(theme.edge), 2))

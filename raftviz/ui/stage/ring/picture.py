@@ -85,6 +85,18 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         """The messages in flight, from the bottom to the top."""
         return [*self.dots, *self.tokens]
 
+    @property
+    def has_motion(self) -> bool:
+        """Whether a server or a crown is still on the way to its place."""
+        return self.opacity < 1 or any(any(sign.crown) for sign in self.servers)
+
+    @property
+    def is_calm(self) -> bool:
+        """Whether only heartbeats and timers move, and no other message, server or crown."""
+        if self.tokens or self.has_motion:
+            return False
+        return all(way.look.token.is_routine for way in self.dots.ways)
+
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
         return next(sign for sign in self.servers if sign.id == number)

@@ -76,6 +76,7 @@ class HomeCluster(QWidget):
         self.sentence = text_label(scale=1.2, bold=True)
         self.sentence.setAlignment(Qt.AlignmentFlag.AlignTop)
         self._lay_out(open_tools)
+        controller.is_view_calm = stage.is_calm
         connect_pointer(controller, stage.canvas)
         stage.logs.picked.connect(controller.select)
         controller.acted.connect(self._note_action)
