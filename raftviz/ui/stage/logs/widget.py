@@ -384,7 +384,8 @@ class LogsView(PaintedArea):
         return layout.grid_for(table, room, self._reach, scroll, self._asked)
 
     def _offer_moves(self, table: LogsTable) -> None:
-        grid, self.moves.model, self.moves.offers = self.grid, None, None
+        grid, placed = self.grid, self.moves.offers
+        self.moves.model = self.moves.offers = None
         state = self._frame.state if self._frame and grid.room.has_menus else None
         staging = state.moment.staging if state and not self._only_answers else None
         is_needed = self._step_needs_moves or not self.is_in_lesson
@@ -396,7 +397,9 @@ class LogsView(PaintedArea):
                 state, table, self._selected, is_editing=self._is_editing, repeats_votes=repeats
             )
             offers = model.offers(visible_cards(table, grid), adds_servers=adds)
-            self.moves.model, self.moves.offers = model, MoveOffers(offers, table, grid)
+            if placed is None or placed.basis != (offers, table, grid):
+                placed = MoveOffers(offers, table, grid)
+            self.moves.model, self.moves.offers = model, placed
 
     def _scrolled(self, value: int) -> None:
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""

@@ -106,3 +106,11 @@ def test_heartbeats_do_not_search_the_told_wave_again() -> None:
     session.advance_to(ms(1600))
     assert wave is not None
     assert session.wave_of(told) is wave
+
+
+def test_heartbeats_do_not_place_the_buttons_of_the_cards_again(person: Person) -> None:
+    moves = person.window.stage.logs.moves
+    placed = moves.offers
+    person.wait(1)
+    assert placed is not None
+    assert moves.offers is placed

@@ -80,6 +80,7 @@ class MoveOffers:
 
     def __init__(self, offers: Sequence[CardOffer], table: LogsTable, grid: LogGrid) -> None:
         self.table, self.grid, self._size = table, grid, grid.shape.small
+        self.basis = offers, table, grid
         self._rows = {row.server: at for at, row in enumerate(table.rows)}
         self._arrow = round(MISHAP_ARROW * self._size) if grid.room.has_mishaps else 0
         self._senders = {it.server for it in offers if it.spot == "button" and it.mishaps}
