@@ -164,7 +164,7 @@ class TimeSlider(QWidget):
         ratio, labels, newest = self.devicePixelRatio(), self.labels(), self._spans[-1:]
         places = [self._handle_x, self.x_of(self._head), *(box.x() for box, _, _ in labels)]
         places += [self._x_after(span.count) for span in newest]
-        contents = newest, len(self._milestones), [name for _, name, _ in labels]
+        contents = self._length, newest, len(self._milestones), [name for _, name, _ in labels]
         shown = [round(x * ratio) for x in places], contents, moment.branch, moment.secrecy
         if shown != self._shown or not session.is_time_moving:
             self._shown = shown
