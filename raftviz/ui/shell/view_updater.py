@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.events import Acted
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
 from raftviz.ui.shell.panel_table import PANELS
@@ -57,6 +58,7 @@ class ViewUpdater(QObject):
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""
         window, session = self._window, self._controller.session
+        shown_count = self._shown_count
         if session.has_passed_events:  # A user who steps needs the whole caption.
             self._mode_hint.hide_paused()
         if self._compare.showing and session.spoilers.secrecy.hides_cluster:
@@ -72,7 +74,18 @@ class ViewUpdater(QObject):
         window.caption.show_time(session.moment)
         for panel in window.panels.values():
             panel.show_session(session)
-        window.context.update_actions()
+        if self._has_only_heartbeats(session, shown_count):
+            window.context.actions.update_later()
+        else:
+            window.context.update_actions()
+
+    def _has_only_heartbeats(self, session: Session, shown_count: int) -> bool:
+        """Return whether the playback has just passed heartbeats, which concern no selected object."""
+        has_played_on = session.playback.playing and 0 < shown_count < session.count
+        if not has_played_on or self._controller.selected or not self._controller.has_calm_frames:
+            return False
+        passed = session.branch.records(shown_count, session.count)
+        return self._is_calm() and not any(isinstance(record.event, Acted) for record in passed)
 
     def _cover_panels(self, session: Session) -> None:
         """Cover the panels that show more than a deciding server knows."""

@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtGui import QAction
 
+_LATER_MS = 1000
+
 
 class ActionTable(Mapping[str, QAction]):
     """The menu entries by command id. ``refresh`` is a function that updates the entries with the given ids."""
@@ -20,8 +22,7 @@ class ActionTable(Mapping[str, QAction]):
         self._actions, self._refresh = actions, refresh
         self._outdated: set[str] = set()
         self._open_batches = 0
-        # A batch that opens a dialog or a menu can last long, while Qt's event loop continues.
-        self._timer = QTimer(parent, singleShot=True, interval=0)
+        self._timer = QTimer(parent, singleShot=True)
         self._timer.timeout.connect(self._refresh_outdated)
 
     def __getitem__(self, command: str) -> QAction:
@@ -40,9 +41,15 @@ class ActionTable(Mapping[str, QAction]):
         """Update all entries now, or at the end of the open batch."""
         self._outdated.update(self._actions)
         if self._open_batches:
-            self._timer.start()
+            self._timer.start(0)  # The batch can open a dialog or a menu, and then lasts long.
         else:
             self._refresh_outdated()
+
+    def update_later(self) -> None:
+        """Update all entries within a second, after a frequent change that rarely affects a command."""
+        self._outdated.update(self._actions)
+        if not self._timer.isActive():
+            self._timer.start(_LATER_MS)
 
     @contextmanager
     def batch(self) -> Iterator[None]:

@@ -96,6 +96,11 @@ class SessionPlayer(QObject):
         self._last_s = max(self._last_s, self.clock())  # ``hold`` can have set a later time.
         return True
 
+    @property
+    def has_calm_frames(self) -> bool:
+        """Whether only heartbeats and timers moved in the last frame."""
+        return self._timer.interval() == CALM_FRAME_MS
+
     def _choose_frame_rate(self) -> None:
         """Halve the frame rate in calm free play at *Auto*. Elsewhere, a heartbeat can be the topic."""
         session = self.session

@@ -114,3 +114,22 @@ def test_heartbeats_do_not_place_the_buttons_of_the_cards_again(person: Person) 
     person.wait(1)
     assert placed is not None
     assert moves.offers is placed
+
+
+def test_heartbeats_do_not_update_the_menus(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    next_interval_ms(person)
+    monkeypatch.setattr(person.window.command_actions, "_timer", Mock())
+    monkeypatch.setattr(person.window._commands, "update", update := Mock())
+    count = person.session.count
+    while person.session.count < count + 9:
+        next_interval_ms(person)
+    update.assert_not_called()
+
+
+def test_an_action_between_heartbeats_updates_the_menus_at_once(person: Person) -> None:
+    undo = person.window.command_actions["undo"]
+    next_interval_ms(person)
+    person.window.controller.dispatch(acts.Crash(1))
+    assert undo.isEnabled()
