@@ -31,11 +31,9 @@ from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.teaching.classes.deck_import import ask_for_decks
 from raftviz.ui.teaching.classes.exports import ask_for_class_page, ask_for_handout, ask_for_stops
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.slide_cache import PREVIEW
 from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog, TitleDialog
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.step_preview import StepDialog
-from raftviz.ui.teaching.classes.strip.opening import edit_slide
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 _WIDTH = 226
@@ -88,7 +86,7 @@ class SlideList(QToolBar):
         self._context, self._plans, self._show = context, plans, show
         self._listed: tuple[object, ...] = ()
         self._title, self.time = text_label(bold=True), text_label(tone="muted")
-        self._blank = QPixmap(PREVIEW)
+        self._blank = QPixmap(_THUMBNAIL * 2)
         self._blank.fill(Qt.GlobalColor.white)
         self.list = slides = _DropList()
         slides.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
@@ -267,6 +265,8 @@ class SlideList(QToolBar):
             self._show.open(self.list.row(item))
 
     def _edit(self, number: int) -> None:
+        from raftviz.ui.teaching.classes.strip.opening import edit_slide  # noqa: PLC0415 - slow to import
+
         self.opening.stop()
         edit_slide(self._context, self._plans, number)
 

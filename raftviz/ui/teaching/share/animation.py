@@ -3,8 +3,8 @@
 from collections.abc import Generator
 from contextlib import closing
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-import numpy as np
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
@@ -24,8 +24,13 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.stage.caption.widget import Caption
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.share.gif_encoder import GifEncoder, Pixels
 from raftviz.ui.teaching.share.model import FRAME_MS, LAST_FRAME_MS
+
+if TYPE_CHECKING:
+    from raftviz.ui.teaching.share.gif_encoder import Pixels
+
+# The previews of slides use this module, too. They must not wait for numpy and Pillow.
+# ruff: noqa: PLC0415
 
 _MARGIN = 8
 
@@ -67,8 +72,10 @@ class AnimationPicture(QWidget):
         violations: list[Violation],
         *,
         is_last: bool = False,
-    ) -> Pixels:
+    ) -> "Pixels":
         """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
+        import numpy as np
+
         self._stage.set_playing(playing=not is_last)
         self.show_moment(moment, point, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
@@ -114,6 +121,8 @@ class AnimationExport:
         Raises OSError if the file cannot be written. An existing file is replaced only at the end,
         so a canceled export does not change it.
         """
+        from raftviz.ui.teaching.share.gif_encoder import GifEncoder
+
         encoder = GifEncoder()
         with closing(self.frames()) as frames:
             for number, pixels in enumerate(frames, start=1):
@@ -131,7 +140,7 @@ class AnimationExport:
         """Update the progress after a frame was painted or encoded."""
         self.progress = min(1.0, self.progress + 0.5 / len(self._times))
 
-    def frames(self) -> Generator[Pixels, None, None]:
+    def frames(self) -> Generator["Pixels", None, None]:
         """Paint one frame after the other."""
         session, branch, held_event = self._session, self._branch, HeldEvent(is_outdated)
         # ``HeldEvent`` keeps each explanation visible for some time, but only during playback. So
