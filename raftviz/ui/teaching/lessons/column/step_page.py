@@ -66,6 +66,7 @@ class StepPage(StepArea):
         self._zoom: PageZoom | None = None
         self._sizes: tuple[object, ColumnSizes] | None = None
         """The sizes that the stops of a slide share, after the values on which they depend."""
+        self._is_slide_outdated = False
         self._hints = 0
         self._folding = Folding((), (), ())
         self.setAccessibleName("Current step")
@@ -176,8 +177,9 @@ class StepPage(StepArea):
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
-        """Fit the earlier texts again if the page or the picture has changed."""
+        """Fit the texts again if the page or the picture has changed."""
         if event.type() == QEvent.Type.LayoutRequest:
+            self._fit_slide()
             self._fit_moves()
             self._fit_earlier()
         return super().event(event)
@@ -293,16 +295,26 @@ class StepPage(StepArea):
 
     def enlarge(self) -> None:
         """Enlarge the text for a projector. A slide fits without scrolling."""
-        run, audience, page = self._lessons.run, self._lessons.audience, self.widget()
-        scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
-        if isinstance(page, SlideColumn) and audience.slide_text:
-            is_alone = scale > 1 or audience.slide_text.hides_picture
+        if isinstance(self.widget(), SlideColumn):
+            # A new slide resizes the column several times. Measure only once, before it is painted.
+            self._is_slide_outdated = True
+            QCoreApplication.postEvent(self, QEvent(QEvent.Type.LayoutRequest))
+        elif self._zoom is not None:
+            self._zoom.set_scale(_PROJECTOR_SCALE * (1.0 if self._has_cluster else _WITHOUT_STAGE))
+
+    @property
+    def _has_cluster(self) -> bool:
+        return self._lessons.run is None or self._lessons.run.lesson.has_cluster
+
+    def _fit_slide(self) -> None:
+        audience, page = self._lessons.audience, self.widget()
+        if self._is_slide_outdated and isinstance(page, SlideColumn) and audience.slide_text:
+            self._is_slide_outdated = False
+            is_alone = not self._has_cluster or audience.slide_text.hides_picture
             largest = largest_scale(audience.slide_text, is_alone=is_alone) * audience.slide_zoom
             page.arrange(self.size(), self._slide_sizes(audience.slide_text, largest))
             # A scroll bar would make a narrow column wrap more, and so keep itself necessary.
             self._allow_scroll_bar(allowed=not (audience.slide_text.is_narrow and page.fits))
-        elif self._zoom is not None:
-            self._zoom.set_scale(scale * _PROJECTOR_SCALE)
 
     def _allow_scroll_bar(self, *, allowed: bool) -> None:
         policies = Qt.ScrollBarPolicy
