@@ -1,6 +1,7 @@
 """The widget that shows the ring of servers and their logs side by side."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
@@ -67,6 +68,7 @@ class Stage(QWidget):
         self._theme = LIGHT
         self._frame: StageFrame | None = None
         self._beside_ring = lru_cache(maxsize=1)(beside_ring)
+        self._open_batches = 0
         self._settled = 0
         """The number of events whose motions have ended."""
         self._decided: Moment | None = None
@@ -120,6 +122,17 @@ class Stage(QWidget):
             self._settled = max(self._settled, decided.count)
         self._follow_playback()
 
+    @contextmanager
+    def batch(self) -> Iterator[None]:
+        """Lay out the ring and the logs only once for all moments, sizes and outlines of a block."""
+        self._open_batches += 1
+        try:
+            yield
+        finally:
+            self._open_batches -= 1
+            self._show_frame()
+            self._place_parts()
+
     def begin_scene(self) -> None:
         """Show that the picture does not follow from the previous one."""
         if self.rests_slowly and not self._has_reduced_motion:
@@ -164,7 +177,7 @@ class Stage(QWidget):
 
     def _show_frame(self) -> None:
         moment = self._moment
-        if moment is None:
+        if moment is None or self._open_batches:
             return
         planned, history = self.canvas.planner.preview, moment.history
         secrets = moment.secrecy, moment.staging, history.hidden_variants, history.is_bug_hunt
@@ -188,14 +201,14 @@ class Stage(QWidget):
         subject = self._subject.unmarked() if self._is_quiet else self._subject.shown_at(moment)
         frame = StageFrame(self._state, moment.time_us, subject, clock, not self._is_playing)
         before, self._frame = self._frame, frame
-        self.canvas.show_frame(frame)
-        self._show_cards()
         hid_cards = before is not None and before.state.moment.secrecy.hides_cards
         can_change = (
             self._slide or not self._has_empty_logs or hid_cards != moment.secrecy.hides_cards
         )
         if can_change and (before is None or before.state is not frame.state):
-            self._place_parts()
+            self._place_parts()  # Otherwise the ring would first be laid out for its old size.
+        self.canvas.show_frame(frame)
+        self._show_cards()
 
     def is_calm(self) -> bool:
         """Return whether the ring is visible, and only heartbeats and timers move on it."""
@@ -346,6 +359,8 @@ class Stage(QWidget):
         super().resizeEvent(event)
 
     def _place_parts(self) -> None:
+        if self._open_batches:
+            return
         size, scale = (self.width(), self.height()), self._text_scale * self._zoom
         slide = self._slide
         share = slide.logs_share(*size) if slide else self.logs_share

@@ -39,6 +39,9 @@ _RULE_COMMANDS = ("rules", "variants", "find")
 _TALK_COMMANDS = ("present", "present-next", "present-back", "leave-mode", "blank")
 """The presenter mode answers these commands itself."""
 
+_NEXT_SLIDE = "next-part"
+"""This command changes the slide or says why not, so it needs no pictures of the screen."""
+
 
 class CommandFeedback(QObject):
     """Runs the commands of the window, or says why they cannot run."""
@@ -71,7 +74,7 @@ class CommandFeedback(QObject):
             self._say(NO_CLUSTER, command.title)
         elif obstacle := obstacle_of(self._context.actions[command.id]):
             self._context.controller.show_status(obstacle)
-        elif is_watched:
+        elif is_watched and command.id != _NEXT_SLIDE:
             self._run_visibly(command)
         else:
             command.run(self._context)

@@ -181,10 +181,11 @@ class PresenterMode(QObject):
         self._before = window.windowState(), window.normalGeometry()
         self._own_theme = window.theme
         self.showing = plans.is_presenting = True
-        plans.changed.emit()
-        self._show_frame(shown=False)
-        self._wear(PROJECTOR)
-        window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
+        with window.stage.batch():
+            plans.changed.emit()
+            self._show_frame(shown=False)
+            self._wear(PROJECTOR)
+            window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
         window.canvas.setFocus()
         self.screens_filled.emit()
         if plans.show is not None:
@@ -221,10 +222,10 @@ class PresenterMode(QObject):
     def arrange(self) -> None:
         """Show the title of the slide, and let the class answer the questions."""
         window, show = self._window, self._plans.show
-        teaches = self._lessons.run is not None
+        has_class = self._lessons.run is not None or show is not None
         # A student who shows the homework on the whole screen still answers alone.
-        polls = teaches and not self._lessons.hides_solutions
-        self._lessons.audience.set_polling(polling=polls, enlarged=teaches or show is not None)
+        polls = has_class and not self._lessons.hides_solutions
+        self._lessons.audience.set_polling(polling=polls, enlarged=has_class)
         window.headline.setText(show.slide.title if show else "")
         window.headline.setVisible(show is not None)
         title = show.slide.title if show and show.is_only_title else ""
@@ -234,7 +235,7 @@ class PresenterMode(QObject):
             title, fault = END_TITLE, ""
         self.title_card.show_title(title, fault)
         # A lesson or a slide leaves no room for larger text in the *Why* band.
-        before, self._reasons = self._reasons, 1.0 if teaches or show else _WHY_SCALE
+        before, self._reasons = self._reasons, 1.0 if has_class else _WHY_SCALE
         if before != self._reasons:
             window.caption.enlarge(self._reasons / before)
         if show is not self._shown_class:

@@ -1,5 +1,7 @@
 """Arranges a slide for a hall: its title, a large picture, and one text below or beside the picture."""
 
+from contextlib import ExitStack
+
 import attrs
 from PySide6.QtCore import QEvent, QObject
 
@@ -39,6 +41,8 @@ class SlideLayout(QObject):
         self._text_scale = 1.0
         self._frame: tuple[PreparedSlide, int, SlideFrame] | None = None
         """The slide and the step that the class sees, with their frame."""
+        self._stage_batch = ExitStack()
+        """Is open from the end of one slide until the next slide has its layout."""
         assert plans.show is not None
         self._signals = (
             plans.show.wrong_answer.changed,
@@ -59,6 +63,7 @@ class SlideLayout(QObject):
         for signal in self._signals:
             signal.disconnect(self._follow)
         self._window.removeEventFilter(self)
+        self._stage_batch.close()
         self._say("")
         self._show_mark("")
         self._leave_hall()
@@ -72,6 +77,15 @@ class SlideLayout(QObject):
 
     @guarded
     def _follow(self) -> None:
+        show = self._plans.show
+        if show and show.is_opening and not show.is_visible:
+            # Between two slides, the window must not return to its usual layout.
+            self._stage_batch.enter_context(self._window.stage.batch())
+        else:
+            with self._stage_batch.pop_all():
+                self._show_stop()
+
+    def _show_stop(self) -> None:
         show, session, window = self._plans.show, self._controller.session, self._window
         slide = show.shown if show and show.is_visible else None
         is_aside = slide is not None and slide.session is not session

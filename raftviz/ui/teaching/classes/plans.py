@@ -24,6 +24,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.slide_history import PlanVersion, SlideHistory
 
 if TYPE_CHECKING:
@@ -99,17 +100,18 @@ class ClassPlans(QObject):
             message = f"The class plan {name} was not opened: {_reason(error)}"
             self._context.controller.show_open_failure(with_full_stop(message))
             return
-        if keeps_run:
-            self.close()
-        else:
-            self._activities.begin(Occupation(Activity.CLASS))
-        self._remember(Path(name).absolute(), data)
-        for path in self._own_path():
-            self._context.preferences.add_recent(str(path))
-        if keeps_run:
-            self._take(plan, len(plan.slides) - 1)
-        else:
-            self._take(plan, number).open(number)
+        with self._context.actions.batch():
+            with self._context.get(Stage).batch():
+                if keeps_run:
+                    self.close()
+                else:
+                    self._activities.begin(Occupation(Activity.CLASS))
+                self._remember(Path(name).absolute(), data)
+                for path in self._own_path():
+                    self._context.preferences.add_recent(str(path))
+                show = self._take(plan, len(plan.slides) - 1 if keeps_run else number)
+            if not keeps_run:
+                show.open(number)
         if message := missing_font_message(plan.text):
             self._say(message)
 

@@ -7,6 +7,7 @@ from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPixmap
 
 from raftviz.core.explain.captions.point import resting_point
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.system.generators import result_of
@@ -169,8 +170,17 @@ class SlideCache(QObject):
                 if prepared.session.compared is not None:
                     self._context.get(CompareController).prepared_view()
             self.progressed.emit()
-        for slide in self._slides:
+            yield
+            if prepared is not None and prepared.run is not None:
+                self._create_text_panel()
+                yield
             yield from self._outlining(slide)
+
+    def _create_text_panel(self) -> None:
+        panel = self._context.panels[PanelId.LESSON]
+        if panel.view is None:
+            panel.open()
+            panel.set_seen(False)
 
 
 def _preview(title: str, prepared: PreparedSlide) -> QPixmap:

@@ -76,6 +76,8 @@ class SlideShow(QObject):
         self.cache.progressed.connect(self.ticked)
         self.shown: PreparedSlide | None = None
         self._opened: Content | None = None
+        self.is_opening = False
+        """Whether the run of the current slide is just replacing the previous run."""
         self._panels: tuple[str, ...] = ()
         """The value of ``panels`` for which the window is arranged."""
         self._index = 0
@@ -134,7 +136,8 @@ class SlideShow(QObject):
         shown = self.shown
         if shown and shown.moment and shown.run and self._opened == self.slide.content:
             shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.title)
-            self._lessons.changed.emit()
+            if shown.run is self._lessons.run:
+                self._lessons.changed.emit()
 
     def place(self) -> ShowPlace:
         """Return where the class stands."""
@@ -335,8 +338,12 @@ class SlideShow(QObject):
             self.shown = self.cache.get(slide.content)
             self._retitle()
             if self.shown is not None:
-                with self._context.get(Activities).within():
-                    self._enter(self.shown, index)
+                self.is_opening = True
+                try:
+                    with self._context.get(Activities).within():
+                        self._enter(self.shown, index)
+                finally:
+                    self.is_opening = False
             self._panels = self.panels
             self.slide_shown.emit()
             self.changed.emit()
@@ -379,8 +386,6 @@ class SlideShow(QObject):
         )
         prepared.session.spoilers.is_slide = True
         prepared.restore(prepared.stops[self._index])
-        if prepared.session is not self._filing.session and prepared.run is None:
-            self._filing.take(SessionFile(prepared.session))
         self._refresh(prepared)
         self._controller.comparing.show_saved()
         self._select(prepared.selected)
@@ -418,11 +423,15 @@ class SlideShow(QObject):
             self.slide_shown.emit()
 
     def _refresh(self, prepared: PreparedSlide) -> None:
+        was_open = prepared.session is self._filing.session
+        if not was_open and prepared.run is None:
+            self._filing.take(SessionFile(prepared.session))
         self._controller.suggest_speed(prepared.speed)
         if prepared.run is not None:
             self._lessons.active.show_slide(prepared.run, prepared.text)
-        self._controller.pause()
-        self._controller.refresh()
+        if was_open or self._controller.is_outdated:  # Opening a run has done both.
+            self._controller.pause()
+            self._controller.refresh()
 
     def _has_stop(self, prepared: PreparedSlide, index: int) -> bool:
         try:
