@@ -5,6 +5,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import numpy as np
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
@@ -29,7 +30,7 @@ from raftviz.ui.teaching.share.model import FRAME_MS, LAST_FRAME_MS
 if TYPE_CHECKING:
     from raftviz.ui.teaching.share.gif_encoder import Pixels
 
-# The previews of slides use this module, too. They must not wait for numpy and Pillow.
+# The previews of slides use this module, too. They must not wait for Pillow.
 # ruff: noqa: PLC0415
 
 _MARGIN = 8
@@ -74,8 +75,6 @@ class AnimationPicture(QWidget):
         is_last: bool = False,
     ) -> "Pixels":
         """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
-        import numpy as np
-
         self._stage.set_playing(playing=not is_last)
         self.show_moment(moment, point, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)

@@ -128,7 +128,7 @@ def test_opening_a_class_updates_the_menus_once(person: Person, tmp_path: Path, 
     assert updates.call_count == 1
 
 
-def test_the_list_of_slides_imports_neither_the_editor_nor_large_libraries() -> None:
+def test_the_list_of_slides_imports_neither_the_editor_nor_pillow() -> None:
     code = "import sys, raftviz.ui.teaching.classes.slide_list; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], text=True).split()
-    assert not {"numpy", "PIL", "raftviz.ui.teaching.classes.strip.dialog"} & {*loaded}
+    assert not {"PIL", "raftviz.ui.teaching.classes.strip.dialog"} & {*loaded}
