@@ -147,11 +147,12 @@ class SlideLayout(QObject):
     def _leave_hall(self) -> None:
         if self._zoom is None:
             return
-        self._set_zoom(None)
-        self._window.stage.set_empty_logs(shown=True)
-        self._window.stage.set_slide_outline(None)
-        self._lessons.audience.show_slide_text(None)
-        self._window.place_caption()
+        with self._window.stage.batch():
+            self._set_zoom(None)
+            self._window.stage.set_empty_logs(shown=True)
+            self._window.stage.set_slide_outline(None)
+            self._lessons.audience.show_slide_text(None)
+            self._window.place_caption()
 
     def _set_zoom(self, zoom: float | None) -> None:
         if zoom == self._zoom:

@@ -41,6 +41,7 @@ title: A talk
 ---
 {MOMENT}{MOMENT.replace("cluster 3", "cluster 5")}
 - 5 min: [Predict](lesson:mine#who-will-lead)
+- 1 min: Only a title.
 """
 
 Spy = Callable[[object, str], Mock]
@@ -84,6 +85,13 @@ def test_the_stage_reads_a_new_slide_once(talk: Person, spy: Spy) -> None:
     states = spy(stage_widget, "stage_state")
     open_slide(talk, 1)
     assert states.call_count == 1
+
+
+def test_the_ring_behind_a_title_gets_only_its_final_size(talk: Person, spy: Spy) -> None:
+    open_slide(talk, 2)
+    placements = spy(talk.window.canvas, "setGeometry")
+    press(talk, "next-part")
+    assert len({call.args[0].getRect() for call in placements.call_args_list}) == 1
 
 
 def test_a_new_slide_refreshes_the_panels_once(talk: Person, spy: Spy) -> None:
