@@ -1,6 +1,7 @@
 """Decides what a session keeps secret. All cursors of the session share one guard."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
 import attrs
 
@@ -14,7 +15,7 @@ from raftviz.core.sim.staging import Staging
 
 @attrs.define(eq=False)
 class SpoilerGuard:
-    """The owner of a session's ``Secrecy`` and ``Staging``. It stores no copy, so they are never outdated."""
+    """The owner of a session's ``Secrecy`` and ``Staging``. Only ``reading`` stores a copy of them."""
 
     lesson: LessonHooks = NO_LESSON
     of_story: Callable[[], Secrecy] | None = None
@@ -34,6 +35,16 @@ class SpoilerGuard:
     """The open decision, unless it belongs to a lesson."""
     decided_count: int = 0
     """The number of events before the last decision for a server that the user has taken over, or 0."""
+    _read: tuple[Secrecy, Staging] | None = attrs.field(default=None, init=False)
+
+    @contextmanager
+    def reading(self) -> Iterator[None]:
+        """Calculate the secrecy and the staging only once for a block that changes nothing."""
+        before, self._read = self._read, (self.secrecy, self.staging)
+        try:
+            yield
+        finally:
+            self._read = before
 
     @property
     def has_author(self) -> bool:
@@ -58,6 +69,8 @@ class SpoilerGuard:
     @property
     def staging(self) -> Staging:
         """The current audience of the session, and its permissions."""
+        if self._read:
+            return self._read[1]
         staging = (self.staged or self.lesson.staging)()
         if self.add_diagram:
             staging = self.add_diagram(staging)
@@ -68,6 +81,8 @@ class SpoilerGuard:
     @property
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
+        if self._read:
+            return self._read[0]
         secrecy = of_slide(self.level, self.of_slide, self.needs, self.of_author)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)

@@ -235,7 +235,8 @@ class MainWindow(WindowParts):
         self.command_actions.update()
 
     def _refresh_actions(self, commands: set[str]) -> None:
-        self._commands.update(commands)
+        with self.controller.session.spoilers.reading():
+            self._commands.update(commands)
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

@@ -29,6 +29,8 @@ _MODULES = (
     "ui.teaching.share.animation",
     "ui.teaching.share.stop_painter",
     "ui.teaching.classes.slide_show",
+    "ui.teaching.classes.slide_list",
+    "ui.shell.presenter.projected_bar",
     "ui.tools.experiments.study_page",
     "ui.panels.why.page",
     "ui.tools.futures.panel",

@@ -1,9 +1,12 @@
 """Tests when the menu entries of commands are updated."""
 
+from unittest.mock import Mock
+
 import pytest
 from PySide6.QtCore import QObject
 from PySide6.QtGui import QAction
 
+from raftviz.core.session import spoiler_guard
 from raftviz.ui.base.session.action_table import ActionTable
 
 
@@ -58,3 +61,10 @@ def test_the_start_of_a_lesson_updates_the_menus_once(person, updates_of_undo):
 def test_a_command_updates_the_menus_once(person, updates_of_undo):
     person.window.command_actions["whiteboard"].trigger()
     assert len(updates_of_undo) == 1
+
+
+@pytest.mark.slow
+def test_an_update_of_the_menus_calculates_the_secrecy_once(person, monkeypatch):
+    monkeypatch.setattr(spoiler_guard, "of_slide", calculate := Mock(wraps=spoiler_guard.of_slide))
+    person.window.update_actions()
+    calculate.assert_called_once()

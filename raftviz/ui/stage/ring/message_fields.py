@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
-from itertools import product
 from math import hypot
 
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
@@ -33,6 +32,12 @@ def fields_sign(
     return _placed(plan, lines, (signs[0].x, signs[0].y), boxes, lanes)
 
 
+def _gaps(room: float, length: float, token: float) -> list[tuple[int, float]]:
+    """Return the places of a box along one axis, each with the box's distance from the token."""
+    places = range(_GAP, int(room - length), _GRID)
+    return [(at, max(at - token, 0.0, token - at - length)) for at in places]
+
+
 @lru_cache(maxsize=16)
 def _placed(
     plan: RingLayout,
@@ -44,14 +49,12 @@ def _placed(
     font = token_font(plan)
     wide = max(text_width(line, font) for line in lines) + 0.5 * font
     high = len(lines) * line_height(font) + 0.5 * font
-    corners = product(
-        range(_GAP, int(plan.width - wide), _GRID), range(_GAP, int(plan.height - high), _GRID)
-    )
-    boxes = [Box(x, y, wide, high) for x, y in corners]
-    boxes.sort(key=lambda box: hypot(*box.distances(*token)))
+    across, down = _gaps(plan.width, wide, token[0]), _gaps(plan.height, high, token[1])
+    corners = sorted((hypot(dx, dy), x, y) for x, dx in across for y, dy in down)
     points = [point for lane in lanes for point in lane.points(16)]
     best = None
-    for box in boxes:
+    for _, x, y in corners:
+        box = Box(x, y, wide, high)
         room = box.grown(_GAP, _GAP)
         if any(map(room.touches, taken)) or not plan.is_free(room):
             continue
