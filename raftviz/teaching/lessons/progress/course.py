@@ -197,10 +197,11 @@ class Course:
 
         A student who has finished this chapter's last lesson gets later lessons before other chapters' challenges.
         """
-        files = (path for folder in self._folders for path in folder.glob("*.md"))
-        taken = {found.name for found in self._shipped} | self._unlisted
-        own = [found for found in map(_own_lesson, files) if found and found.name not in taken]
-        listed = sorted([*self._shipped, *own], key=lambda found: found.place)
+        listed = [
+            found for found in all_summaries(self._folders) if found.name not in self._unlisted
+        ]
+        shipped = {found.name for found in self._shipped}
+        own = [found for found in listed if found.name not in shipped]
         at = next((at for at, found in enumerate(listed) if found.name == name), None)
         if at is None:
             return ()
@@ -242,6 +243,15 @@ class Course:
         # Settings of earlier releases name a test by a path that does not exist.
         number = number_of_test(path.stem)
         return final_test_item(self._store, number) if number else None
+
+
+def all_summaries(folders: Sequence[Path]) -> list[LessonSummary]:
+    """Return the lessons that come with raftviz or are in ``folders``, in order and each name once."""
+    named = {found.name: found for found in shipped_summaries()}
+    files = (path for folder in folders for path in sorted(folder.glob("*.md")))
+    for found in filter(None, map(_own_lesson, files)):
+        named.setdefault(found.name, found)
+    return sorted(named.values(), key=lambda found: found.place)
 
 
 def _own_lesson(path: Path) -> LessonSummary | None:

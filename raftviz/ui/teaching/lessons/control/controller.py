@@ -11,7 +11,8 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import lesson_path
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
-from raftviz.teaching.lessons.progress.course import Course, CourseItem
+from raftviz.teaching.lessons.parsing.outline import LessonSummary
+from raftviz.teaching.lessons.progress.course import Course, CourseItem, all_summaries
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.activities import (
     Activities,
@@ -402,10 +403,19 @@ class LessonController(QObject):
         course = Course(self.progress.store, self._context.preferences.lesson_folders)
         return course.next_step(str(self.source), is_leaving=True)
 
-    def following_challenges(self) -> "list[Lesson]":
+    def following_challenges(self) -> list[LessonSummary]:
         """Return the challenges between the open lesson and the next one."""
-        return [*takewhile(lambda lesson: lesson.is_challenge, self._lessons_from_here()[1:])]
+        from raftviz.teaching.lessons.library.catalog import is_bundled, read_listed_file
 
-    def _lessons_from_here(self) -> "list[Lesson]":
+        later = self._lessons_from_here()[1:]
+        valid = (
+            found
+            for found in later
+            if is_bundled(found.path) or read_listed_file(found.path).lesson
+        )
+        return [*takewhile(lambda lesson: lesson.is_challenge, valid)]
+
+    def _lessons_from_here(self) -> list[LessonSummary]:
         name = "" if self.run is None else self.run.lesson.name
-        return [*dropwhile(lambda lesson: lesson.name != name, self.known_lessons())]
+        lessons = all_summaries(self._context.preferences.lesson_folders)
+        return [*dropwhile(lambda lesson: lesson.name != name, lessons)]
