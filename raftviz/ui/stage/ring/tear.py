@@ -6,6 +6,7 @@ pass too near to a server.
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
+from heapq import heappop, heappush
 from itertools import pairwise, product
 from math import cos, dist, hypot, pi, sin
 from statistics import fmean
@@ -75,7 +76,7 @@ def _areas(
             captions = _captions(area, spots, ground.grown(-0.5 * font, -3), reach, font, clients)
             free = (
                 box
-                for _, box in sorted(captions)
+                for box in captions
                 if not any(box.grown(4, 4).touches(other.caption) for other in areas)
             )
             area = attrs.evolve(area, caption=next(free, area.caption))
@@ -137,13 +138,19 @@ def _captions(
     reach: float,
     font: float,
     clients: Sequence[Point],
-) -> Iterator[tuple[tuple[float, ...], Box]]:
-    """Yield the boxes for the words of an area, with their costs.
+) -> Iterator[Box]:
+    """Yield the boxes for the words of an area, the best one first.
 
     The best box is off the lanes, and far from all discs. In a narrow area, it reaches across the tear.
     """
     links, bounds = [LineSegment(*p, *q) for p, q in pairwise(spots + spots[:1])], area.box
+    found: list[tuple[tuple[float, ...], Box]] = []
     for rank, (wide, lines) in enumerate(_CAPTIONS):
+        while found and found[0][0] < (
+            False,
+            rank,
+        ):  # The remaining forms cost at least their rank.
+            yield heappop(found)[1]
         w, h = wide * font, lines * line_height(font)
         for across, down in product(range(0, _STEPS + 1, 2), range(_STEPS + 1)):
             x, y = bounds._replace(w=bounds.w - w).at(across / _STEPS, down / _STEPS)
@@ -164,7 +171,8 @@ def _captions(
                 hinders_tally = away < reach + 2 * font
                 crossed = _crossings(box, clients, spots) / len(spots)
                 cost = rank + (4 if clients else 1.5) * hinders_tally + _CROSSING_COST * crossed
-                yield (is_on_lanes, cost, -gain), box
+                heappush(found, ((is_on_lanes, cost, -gain), box))
             else:
                 depth = min(tear.distance(*box.at(0.5, 0.5)) for tear in area.tears)
-                yield (is_on_lanes + 0.5, w * h, -depth), box
+                heappush(found, ((is_on_lanes + 0.5, w * h, -depth), box))
+    yield from (box for _, box in sorted(found))
