@@ -109,6 +109,9 @@ class HistoryView(View):
 
     def show_session(self, session: Session) -> None:
         """List the displayed branch, and mark the line of the displayed time."""
+        is_story = session is not self._controller.own_session
+        if is_story and PanelId.HISTORY not in self._context.arrangement.shown:
+            return
         if self._model.update(session):
             self.branch_name.setText(f"Branch “{branch_title(session.history, session.branch)}”")
             self.branch_name.setVisible(self._model.has_forks)

@@ -97,7 +97,7 @@ class SelectionView(View):
         if shown is not self._pages.currentWidget():
             self._pages.setCurrentWidget(shown)
             self.setFocusProxy(shown)
-        if session.is_on_whiteboard or isinstance(picked, PickedEntry):
+        if self._is_seen and (session.is_on_whiteboard or isinstance(picked, PickedEntry)):
             self._created_answers()
         if self.answers is not None and self._is_seen:
             self.answers.show_session(session)
