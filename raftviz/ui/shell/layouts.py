@@ -16,6 +16,7 @@ from raftviz.ui.base.activities import (
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.session.arrangement import PAGES, Place, WindowFacts, WindowMode
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
 from raftviz.ui.shell.place_sizes import PlaceSizes
@@ -250,15 +251,20 @@ class Layouts(QObject):
         is_covered = wide is not None and wide != PanelId.WHY and arrangement.covers_stage(wide)
         window.toolbar.show_actions(has_cluster=(has_run or self._is_comparing) and not is_covered)
         self.fit()
+        self._show_panels()
+        self._let_esc_close_page()
+
+    def _show_panels(self) -> None:
+        window, arrangement = self._window, self._arrangement
+        waits = window.context.controller.views.postpone(self._show_panels, UpdateOrder.NEW_PANELS)
         for id_, panel in window.panels.items():
             is_seen = id_ in arrangement.shown
-            if is_seen != panel.is_seen and (window.isVisible() or not is_seen):
+            if is_seen != panel.is_seen and ((window.isVisible() and not waits) or not is_seen):
                 panel.set_seen(is_seen)
         if (lesson := window.panels[PanelId.LESSON].view) is not None:
             top, *below = arrangement.column or [""]
             has_footer = top == "lessons" and below and not self.presenter.showing
             lesson.place_buttons(window.places.card_of(below[0]) if has_footer else None)
-        self._let_esc_close_page()
 
     def _let_esc_close_page(self) -> None:
         arrangement, context, before = self._arrangement, self._window.context, self._page

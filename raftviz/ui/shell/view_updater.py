@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.session import Session
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
 from raftviz.ui.shell.panel_table import PANELS
@@ -13,6 +14,7 @@ from raftviz.ui.shell.window_parts import WindowParts
 if TYPE_CHECKING:
     from raftviz.core.explain.captions.point import StagePoint
     from raftviz.core.properties.properties import Violation
+    from raftviz.core.sim.history import Branch
 
 
 class ViewUpdater(QObject):
@@ -25,7 +27,7 @@ class ViewUpdater(QObject):
         self._controller = controller = window.context.controller
         self._compare = window.context.get(CompareController)
         self._point: StagePoint | None = None
-        self._shown_count = 0
+        self._shown_position: tuple[Branch, int] | None = None
         self._hides_names = False
         self._violations: list[Violation] = []
         self._staged_violations: list[Violation] = []
@@ -51,6 +53,8 @@ class ViewUpdater(QObject):
 
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""
+        if self._controller.views.postpone(self._show_state, UpdateOrder.STATE):
+            return
         window, session = self._window, self._controller.session
         if session.has_passed_events:  # A user who steps needs the whole caption.
             self._mode_hint.hide_paused()
@@ -115,21 +119,26 @@ class ViewUpdater(QObject):
             window.stage.set_violations(staged)
         window.timeline.set_bookmarks(session.known_bookmarks)
         window.timeline.show_moment(moment)
-        self._shown_count = moment.count
+        self._shown_position = moment.branch, moment.count
         if not self._compare.showing:
             window.stage.show_moment(moment, self._point.subject if self._point else None)
 
     def _show_reason(self) -> None:
+        if self._controller.views.postpone(self._show_reason, UpdateOrder.CAPTION):
+            return
         point = self._point = self._controller.point
         self._window.caption.show_point(point)
         self._window.caption.show_silence(self._controller.session.moment)
         self._window.caption.show_time(self._controller.session.moment)
+        session = self._controller.session
         # A stage that is about to show another event gets the subject with it, and is laid out only once.
-        if self._compare.showing or self._shown_count == self._controller.session.count:
+        if self._compare.showing or self._shown_position == (session.branch, session.count):
             self._window.stage.set_subject(point.subject)
 
     def show_playback(self) -> None:
         """Update the play bar after the playback has started or stopped, or after a change of the theme."""
+        if self._controller.views.postpone(self.show_playback, UpdateOrder.PLAYBACK):
+            return
         window, playback = self._window, self._controller.session.playback
         window.play_bar.set_theme(window.theme, playing=playback.playing)
         window.play_bar.speed.show_playback(playback)

@@ -20,6 +20,9 @@ StorySearch = Generator[None, None, SideStory]
 
 _SLICE_S = 0.006
 
+_AWAITED_SLICES = 8
+"""If the user waits, a search begins with this many slices. Most stories then need no still picture."""
+
 _NO_WORDS = " "
 """The caption of a stop without a sentence. An empty caption would tell the last event."""
 
@@ -41,6 +44,7 @@ class StoryPlayer(QObject):
         super().__init__(parent)
         self._controller, self._modes = context.controller, context.modes
         self._stage, self._way_back = context.get(Stage), way_back
+        self._batch = context.batch
         self._background = BackgroundSteps(self, context.controller.clock, slice_s=_SLICE_S)
         self._search: Generator[None, None, None] | None = None
         self._waiting: Session | None = None
@@ -74,17 +78,18 @@ class StoryPlayer(QObject):
         """
         self._stops, self._waiting = None, self._controller.session if then else None
         self._search = self._finding(search, then)
-        self._background.begin_now(self._search)
+        self._background.begin_now(self._search, _AWAITED_SLICES if then else 1)
 
     def _finding(
         self, search: StorySearch, then: Callable[[SideStory], object] | None
     ) -> Generator[None, None, None]:
         story = yield from search
         self.load(story)
-        if then is not None:
-            then(story)
-        self._end_search()
-        self._follow()
+        with self._batch():
+            if then is not None:
+                then(story)
+            self._end_search()
+            self._follow()
 
     @property
     def is_searching(self) -> bool:

@@ -13,7 +13,7 @@ At the start of a step, a stricter comparison decides whether the student's deto
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 
 import attrs
 
@@ -270,13 +270,10 @@ class AssumptionGuard:
     ) -> Departure | None:
         question = step.step.blocks[step.block_index]
         assert isinstance(question, Question)
-        text = f"{question.question} {without_pointers(question.because)}"
-        is_general = question.is_marked and not SERVER.search(text)
-        fits_every_run = question.about_bug or step.case or is_general
-        assumed = None if fits_every_run else self._assumed_at((number, step.block_index))
+        assumed = None if _fits_every_run(step) else self._assumed_at((number, step.block_index))
         if assumed is None:
             return None
-        sentence = _difference(text, own, assumed)
+        sentence = _difference(_text_of(question), own, assumed)
         if is_answered and not sentence and assumed.answer is not None:
             sentence = (
                 "" if fits_explanation(question, own.answer, assumed.answer) else OTHER_POSITION
@@ -294,9 +291,31 @@ class AssumptionGuard:
 
     def _assumed_at(self, place: Place) -> StepCircumstances | None:
         """Return what the text assumes at this place, or None if the solutions do not reach it."""
+        for _ in self._solving_to(place):
+            pass
+        return self._assumed.get(place)
+
+    def preparing(self, number: int, step: StepProgress) -> Generator[None, None, None]:
+        """Run the solutions in short parts, as far as the answer to the open question needs them."""
+        if step.question is not None and not _fits_every_run(step):
+            yield from self._solving_to((number, step.block_index))
+
+    def _solving_to(self, place: Place) -> Iterator[None]:
         while place not in self._assumed and (found := next(self._solved, None)):
             self._assumed.setdefault(*found)
-        return self._assumed.get(place)
+            yield
+
+
+def _text_of(question: Question) -> str:
+    return f"{question.question} {without_pointers(question.because)}"
+
+
+def _fits_every_run(step: StepProgress) -> bool:
+    """Return whether the step's current question assumes nothing about the cluster."""
+    question = step.step.blocks[step.block_index]
+    assert isinstance(question, Question)
+    is_general = question.is_marked and not SERVER.search(_text_of(question))
+    return bool(question.about_bug or step.case or is_general)
 
 
 def _is_general(step: LessonStep) -> bool:

@@ -3,7 +3,8 @@
 With this module, commands and controllers do not need to import the main window.
 """
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeVar, overload
 
@@ -55,6 +56,12 @@ class AppContext:
     def update_actions(self) -> None:
         """Update the menu entries. Call this after a change that affects which commands can run."""
         self.actions.update()
+
+    @contextmanager
+    def batch(self) -> Iterator[None]:
+        """Update the widgets and the menu entries once, after all changes of a block. See ``ViewUpdates``."""
+        with self.actions.batch(), self.controller.views.batch():
+            yield
 
     def open_dialog(self, dialog: QDialog) -> None:
         """Show a dialog and delete it after it is closed."""

@@ -42,6 +42,7 @@ from raftviz.ui.base.session.explained_event import ExplainedEventFollower
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.session.second_branch import SecondBranch, Undoable
 from raftviz.ui.base.session.selector import SessionSelector
+from raftviz.ui.base.session.view_updates import ViewUpdates
 
 _GROUPS_WITH_COMMANDS = ("network", "members", "disk", "link")
 
@@ -89,6 +90,7 @@ class SessionController(SessionSelector):
     def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__(session, clock)
         self._timer.timeout.connect(self._play_frame)
+        self.views = ViewUpdates()
         self._undo_stack = QUndoStack(self)
         self._undo_stack.indexChanged.connect(self.edited)
         self._aside_stack = QUndoStack(self)

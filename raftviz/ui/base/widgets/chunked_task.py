@@ -47,16 +47,16 @@ class BackgroundSteps(QTimer):
         self._steps = steps
         self.start()
 
-    def begin_now(self, steps: Generator[None, None, None]) -> None:
-        """Start a task, and run its first steps at once. A short task ends during this call."""
+    def begin_now(self, steps: Generator[None, None, None], slices: int = 1) -> None:
+        """Start a task, and run its first ``slices`` at once. A short task ends during this call."""
         self.stop()
         self._steps = steps
-        self._slice()
+        self._slice(slices)
 
-    def _slice(self) -> None:
+    def _slice(self, slices: int = 1) -> None:
         assert self._steps is not None
         slice_s = SLICE_S if self._slice_s is None else self._slice_s
-        until, fault = self._clock() + slice_s, None
+        until, fault = self._clock() + slices * slice_s, None
         try:
             for _ in self._steps:
                 if self._clock() >= until:

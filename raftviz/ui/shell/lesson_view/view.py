@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -108,6 +109,8 @@ class LessonView(QObject):
             self._window.stage.begin_scene()
 
     def _show_step(self) -> None:
+        if self._window.context.controller.views.postpone(self._show_step, UpdateOrder.LESSON):
+            return
         run, window = self._lessons.run, self._window
         if run is None or not self.is_shown:
             return

@@ -21,6 +21,7 @@ from raftviz.ui.base.activities import (
 from raftviz.ui.base.qt.announcements import visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
@@ -342,6 +343,8 @@ class LessonPanel(View):
         return ("Pause" if self.lessons.tasks.is_playing else "Play") if self._plays else ""
 
     def _show_outlook(self) -> None:
+        if self._context.controller.views.postpone(self._show_outlook, UpdateOrder.PLAYBACK):
+            return
         tasks, run = self.lessons.tasks, self.lessons.run
         can_undo = self.lessons.moves.can_undo
         if self.buttons.undo.hasFocus() and not can_undo:
@@ -388,6 +391,8 @@ class LessonPanel(View):
 
     def refresh(self) -> None:
         """Show the current step of the open lesson."""
+        if self._context.controller.views.postpone(self.refresh, UpdateOrder.LESSON):
+            return
         run = self._shown_run = self.lessons.run
         self._show_sliders(run)
         self._show_operations(run)
@@ -527,8 +532,10 @@ class LessonPanel(View):
         self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
 
     def _show_buttons(self, run: LessonRun) -> None:
-        # The search for the next lesson reads all lesson files, and a class sees no buttons.
-        offers_next = run.is_finished and not self.lessons.audience.sees_slide
+        # The search for the next lesson reads the progress in all lessons, and a class sees no buttons.
+        offers_next = run.is_finished and not (
+            self.lessons.can_finish or self.lessons.audience.sees_slide
+        )
         following = self.lessons.following() if offers_next else None
         if self.buttons.on.hasFocus() and not (run.current.is_done or self._play_text):
             # The button for the next step will be disabled. Qt would then move the focus to an

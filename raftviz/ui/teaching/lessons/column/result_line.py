@@ -12,6 +12,7 @@ from raftviz.core.explain.events.outcomes import Headline
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.labels import text_label
@@ -81,6 +82,8 @@ class ResultLine(QFrame):
             self._refresh()
 
     def _refresh(self) -> None:
+        if self._controller.views.postpone(self._refresh, UpdateOrder.RESULT):
+            return
         run, feedback, point = self._lessons.run, self._lessons.tasks.feedback, self._caption.point
         headline, offers_why = attention.SILENCE, False
         if run is None or point is None or not self._lessons.active.view.is_focused:

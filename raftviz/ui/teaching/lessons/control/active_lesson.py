@@ -165,9 +165,10 @@ class ActiveLesson(QObject):
         self._filing.lesson_session = run.session
         run.guide_user()
         self._controller.open(run.session)
-        self.opened.emit()
-        self.view.forget(run)
-        self.update()
+        with self._controller.views.batch():
+            self.opened.emit()
+            self.view.forget(run)
+            self.update()
 
     def _occupation_with(self, run: "LessonRun") -> Occupation:
         lesson = run.lesson

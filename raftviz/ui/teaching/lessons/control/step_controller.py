@@ -10,6 +10,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.answer_forms import Mark
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
@@ -29,6 +30,9 @@ if TYPE_CHECKING:
     from raftviz.tools.futures.question import FuturesQuestion
 
 CONTINUE, RETURN = "Continue", "Return"
+
+_PAUSE_MS = 30
+"""The time between two parts of the work in the background, in which the window can respond."""
 
 
 def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
@@ -71,6 +75,16 @@ class StepController(QObject):
         """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
         self._marked: tuple[Cursor | None, int, Mark] = None, 0, Mark()
         active.changed.connect(self._repeat_first_answer, Qt.ConnectionType.QueuedConnection)
+        self._preparation = BackgroundSteps(
+            self, self._controller.clock, slice_s=0, pause_ms=_PAUSE_MS
+        )
+        active.changed.connect(self._prepare_verdict)
+
+    def _prepare_verdict(self) -> None:
+        """While the student reads a question, run the solutions with which the answer will be compared."""
+        self._preparation.stop()
+        if (run := self._run) is not None and run.current.question and not run.is_slide:
+            self._preparation.begin(run.guard.preparing(run.number, run.current))
 
     @property
     def _run(self) -> "LessonRun | None":
@@ -107,8 +121,11 @@ class StepController(QObject):
             self._answer(value, None)
 
     def _answer(self, value: float, poll: "Poll | None") -> None:
-        if (run := self._run) is None or run.current.question is None:
-            return
+        if (run := self._run) is not None and run.current.question is not None:
+            with self._context.batch():
+                self._take_answer(run, value, poll)
+
+    def _take_answer(self, run: "LessonRun", value: float, poll: "Poll | None") -> None:
         self._side_trips.close()
         run.prepare_answer()
         if not (run.is_slide or run.questions.check_verdict()):
@@ -271,9 +288,10 @@ class StepController(QObject):
         """Go to the next step if the current step is finished."""
         self.skip_exercises()
         if self._run is not None and self._run.next_without_detour():
-            self._controller.suggest_speed(None)
-            self._controller.show_status("")
-            self._moved(self._run)
+            with self._context.batch():
+                self._controller.suggest_speed(None)
+                self._controller.show_status("")
+                self._moved(self._run)
 
     def go_to_open_question(self) -> None:
         """Go to the next unanswered question of a test. Those that were put off follow the last one."""
@@ -377,14 +395,15 @@ class StepController(QObject):
     def _try(self, move: "Callable[[LessonRun], None]") -> None:
         if self._run is None:
             return
-        # The next step can have its own speed, so remove the speed of the previous step.
-        self._controller.suggest_speed(None)
-        self._controller.show_status("")
-        try:
-            move(self._run)
-        except ScriptError as error:
-            self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
-        self._moved(self._run)
+        with self._context.batch():
+            # The next step can have its own speed, so remove the speed of the previous step.
+            self._controller.suggest_speed(None)
+            self._controller.show_status("")
+            try:
+                move(self._run)
+            except ScriptError as error:
+                self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
+            self._moved(self._run)
 
     def _moved(self, run: "LessonRun") -> None:
         self._controller.pause()
