@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     ListPlace,
     name_of,
     place_in_list,
+    shipped_files,
     shipped_summaries,
 )
 
@@ -143,14 +144,14 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
         pass  # this text cannot be a path, so it can only be the name of a lesson
     if generated := generated_lesson(name):
         return generated
-    known: dict[str, Path] = {}
-    for folder in (shipped_folder(), *folders):
-        for found in lessons_in(folder):
-            known.setdefault(name_of(found), found)
     wanted = name_of(path) if name.endswith(LESSON_SUFFIX) else name
     for summary in shipped_summaries() if step else ():
         if f"{wanted}#{step}" in summary.former_links:
             return summary.path
+    known = {name_of(found): found for found in shipped_files()}
+    for folder in () if wanted in known else (shipped_folder(), *folders):
+        for found in lessons_in(folder):
+            known.setdefault(name_of(found), found)
     if found_by_name := known.get(wanted) or generated_lesson(wanted):
         return found_by_name
     parts = {

@@ -327,9 +327,14 @@ class LessonSummary:
         )
 
 
+def shipped_files() -> list[Path]:
+    """Return the files of the lessons and challenges that come with raftviz, without opening them."""
+    return [*lesson_path().glob("[0-9]*.md")]
+
+
 def shipped_summaries() -> list[LessonSummary]:
     """Return a summary of each lesson and challenge that comes with raftviz, sorted as on the home page."""
-    files = ((path, path.stat()) for path in lesson_path().glob("[0-9]*.md"))
+    files = ((path, path.stat()) for path in shipped_files())
     summaries = (_read_summary(path, file.st_mtime_ns, file.st_size) for path, file in files)
     return sorted(summaries, key=lambda found: found.place)
 

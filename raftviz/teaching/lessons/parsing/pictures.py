@@ -113,7 +113,8 @@ def _shown(lesson: Lesson) -> Iterator[str]:
     """
     for step in lesson.steps:
         for block in (*step.all(Prose), *step.hints):
-            yield from (what for kind, what, _ in references(block.text) if kind == "picture")
+            found = references(block.text) if "![" in block.text else ()
+            yield from (what for kind, what, _ in found if kind == "picture")
 
 
 def _check_total(pixels: int, size: int) -> None:
