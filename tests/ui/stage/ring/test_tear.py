@@ -13,7 +13,7 @@ from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring_order import with_neighbors
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring import shapes, tear
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout import layout
@@ -203,3 +203,12 @@ def test_a_heartbeat_adds_no_barrier_to_that_of_its_cut_link():
     step_until(seen, lambda world: world.flights)
     (lane,) = [sign for sign in picture(seen, size=RING).lanes if sign.is_cut]
     assert [*arrowhead(lane, LIGHT)] == []
+
+
+def test_a_side_with_room_for_its_best_words_tries_no_other_form(monkeypatch):
+    widths = set()
+    monkeypatch.setattr(tear, "_crossings", lambda box, *_: widths.add(box.w) or 0)
+    spots = (400.0, 300.0), (800.0, 300.0), (800.0, 600.0), (400.0, 600.0)
+    owners = (1, 2), (1, 2), (3, 4), (3, 4)
+    tear._areas.__wrapped__(owners, spots, tear.Box(0, 0, 1200, 900), 30, 12, ())
+    assert len(widths) == 1

@@ -1,0 +1,124 @@
+"""A click in a lesson does its work once, and none for things that the student cannot see."""
+
+import pytest
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.decisions.decision import YES
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.library import catalog
+from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.parsing import pictures
+from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.panels.history.model import HistoryModel
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.column.step_page import StepPage
+from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
+from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def calls_of(monkeypatch):
+    """A function that returns a list with the arguments of all later calls of a method."""
+
+    def record(owner, name):
+        calls, method = [], getattr(owner, name)
+
+        def recorded(*arguments, **options):
+            calls.append(arguments)
+            return method(*arguments, **options)
+
+        monkeypatch.setattr(owner, name, recorded)
+        return calls
+
+    return record
+
+
+@pytest.fixture
+def window(shared_window):
+    return shared_window.open(Session.of_settings(Settings())).window
+
+
+@pytest.fixture
+def deciding(window, tmp_path):
+    """The controller of a lesson, at a decision whose right answer is no."""
+    path = tmp_path / "own.md"
+    path.write_text(REPAIR_HEAD + REPAIR, encoding="utf-8")
+    assert window.lessons.open(str(path))
+    return window.lessons
+
+
+def go_to_end(lessons):
+    lessons.open("split-votes")
+    lessons.steps.begin_at(len(lessons.run.lesson.steps) - 1)
+    assert lessons.can_finish
+
+
+def test_the_start_of_a_lesson_fills_its_panel_once(window, calls_of):
+    pages = calls_of(StepPage, "show_step")
+    window.lessons.open("split-votes")
+    assert len(pages) == 1
+
+
+def test_finding_a_shipped_lesson_opens_no_other_lesson(calls_of):
+    inspected = calls_of(catalog, "kind_of_file")
+    catalog.find_lesson("split-votes")
+    assert inspected == [("split-votes",)]
+
+
+def test_texts_without_pictures_are_not_parsed_again_for_pictures(calls_of):
+    lesson = catalog.read_file(catalog.find_lesson("split-votes"))
+    parsed = calls_of(pictures, "references")
+    pictures.with_pictures(lesson)
+    assert not parsed
+
+
+def test_the_next_step_is_shown_on_the_stage_once(window, calls_of):
+    lessons = window.lessons
+    lessons.open("split-votes")
+    lessons.run.solve(lessons.run.current.step)
+    moments = calls_of(Stage, "show_moment")
+    lessons.steps.next()
+    assert len(moments) == 1
+
+
+def test_the_last_step_does_not_read_the_progress_in_the_course(window, calls_of):
+    searches = calls_of(Course, "next_step")
+    go_to_end(window.lessons)
+    assert not searches
+
+
+def test_the_closing_screen_parses_no_other_lesson(window, calls_of):
+    go_to_end(window.lessons)
+    parsed = calls_of(LessonText, "parse")
+    window.lessons.go_forward()
+    assert window.lessons.is_closing
+    assert {text.name for (text,) in parsed} <= {"split-votes"}
+
+
+def test_a_wrong_answer_builds_one_page(deciding, calls_of):
+    pages = calls_of(StepWidgets, "for_page")
+    deciding.steps.answer(YES)
+    assert len(pages) == 1
+
+
+def test_a_wrong_answer_shows_only_its_story_on_the_stage(deciding, calls_of):
+    moments = calls_of(Stage, "show_moment")
+    deciding.steps.answer(YES)
+    assert [call[1] for call in moments] == [deciding.side_trips.review.story.run.moment]
+
+
+def test_a_wrong_answer_does_not_fill_the_hidden_history(deciding, calls_of):
+    updates = calls_of(HistoryModel, "update")
+    deciding.steps.answer(YES)
+    assert not updates
+
+
+def test_the_solutions_run_while_the_student_reads_the_question(deciding, calls_of, qtbot):
+    replays = calls_of(LessonRun, "solving")
+    deciding.start_again()
+    qtbot.waitUntil(lambda: bool(replays))
+    deciding.steps.answer(YES)
+    assert len(replays) == 1
