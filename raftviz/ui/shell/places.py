@@ -147,10 +147,11 @@ class Places(QWidget):
 
     def _show_play_bar(self) -> None:
         is_left_out = self._has_play_bar and self._is_play_bar_idle and not self._arrangement.wide
-        self._play_bar.setVisible(self._has_play_bar and not is_left_out)
         room = self._play_bar.sizeHint().height() + GAP if is_left_out else 0
         self._reserved.changeSize(0, self._reserved_height + room)
         self.stage_card.column.invalidate()
+        # A bar that appears resizes the card at once, so the room must be free by then.
+        self._play_bar.setVisible(self._has_play_bar and not is_left_out)
 
     def reserve_below_stage(self, height: int) -> None:
         """Leave this height in pixels empty, so that the stage keeps its size when the drawer opens."""

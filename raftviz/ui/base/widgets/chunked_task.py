@@ -53,6 +53,11 @@ class BackgroundSteps(QTimer):
         self._steps = steps
         self._slice(slices)
 
+    def abandon(self) -> None:
+        """Stop the task, and free what it holds in memory."""
+        self.stop()
+        self._steps = None
+
     def _slice(self, slices: int = 1) -> None:
         assert self._steps is not None
         slice_s = SLICE_S if self._slice_s is None else self._slice_s

@@ -110,6 +110,7 @@ class LessonPanel(View):
         )
         self._add_footer()
         self._connect(context)
+        self._show_outlook()
         self.refresh()
 
     def _add_footer(self) -> None:

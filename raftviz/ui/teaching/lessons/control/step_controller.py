@@ -82,7 +82,7 @@ class StepController(QObject):
 
     def _prepare_verdict(self) -> None:
         """While the student reads a question, run the solutions with which the answer will be compared."""
-        self._preparation.stop()
+        self._preparation.abandon()
         if (run := self._run) is not None and run.current.question and not run.is_slide:
             self._preparation.begin(run.guard.preparing(run.number, run.current))
 

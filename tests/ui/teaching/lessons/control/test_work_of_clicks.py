@@ -1,6 +1,8 @@
 """A click in a lesson does its work once, and none for things that the student cannot see."""
 
 import pytest
+from PySide6.QtWidgets import QApplication
+from shiboken6 import delete
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import YES
@@ -12,6 +14,7 @@ from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
@@ -122,3 +125,18 @@ def test_the_solutions_run_while_the_student_reads_the_question(deciding, calls_
     qtbot.waitUntil(lambda: bool(replays))
     deciding.steps.answer(YES)
     assert len(replays) == 1
+
+
+def test_the_play_bar_of_a_story_appears_without_resizing_the_stage(window, deciding):
+    QApplication.processEvents()
+    size = window.stage.size()
+    assert window.play_bar.isHidden()
+    window.places.set_play_bar_idle(idle=False)
+    assert window.stage.size() == size
+
+
+def test_a_panel_that_is_created_after_the_start_has_nothing_to_undo(window, deciding):
+    panel = LessonPanel(window.context)
+    can_undo = panel.buttons.undo.isEnabled()
+    delete(panel)
+    assert not can_undo
