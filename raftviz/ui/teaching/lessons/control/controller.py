@@ -400,8 +400,9 @@ class LessonController(QObject):
         """Return the next step after the open lesson. If no list contains this lesson, return None."""
         if not self._lessons_from_here():
             return None
-        course = Course(self.progress.store, self._context.preferences.lesson_folders)
-        return course.next_step(str(self.source), is_leaving=True)
+        with self.progress.store.reading():
+            course = Course(self.progress.store, self._context.preferences.lesson_folders)
+            return course.next_step(str(self.source), is_leaving=True)
 
     def following_challenges(self) -> list[LessonSummary]:
         """Return the challenges between the open lesson and the next one."""

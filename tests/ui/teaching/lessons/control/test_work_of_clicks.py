@@ -7,10 +7,12 @@ from shiboken6 import delete
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import YES
 from raftviz.core.sim.settings import Settings
+from raftviz.system import sqlite_connection
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.parsing import pictures
 from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.stage.widget import Stage
@@ -99,6 +101,14 @@ def test_the_closing_screen_parses_no_other_lesson(window, calls_of):
     window.lessons.go_forward()
     assert window.lessons.is_closing
     assert {text.name for (text,) in parsed} <= {"split-votes"}
+
+
+def test_the_next_lesson_is_found_with_few_connections_to_the_progress(window, calls_of, tmp_path):
+    window.lessons.progress.store = ProgressStore(tmp_path / "progress.sqlite")
+    go_to_end(window.lessons)
+    connections = calls_of(sqlite_connection, "connect")
+    window.lessons.following()
+    assert 0 < len(connections) <= 3
 
 
 def test_a_wrong_answer_builds_one_page(deciding, calls_of):
