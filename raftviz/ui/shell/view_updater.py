@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.events import Acted
 from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
@@ -27,7 +28,7 @@ class ViewUpdater(QObject):
         self._controller = controller = window.context.controller
         self._compare = window.context.get(CompareController)
         self._point: StagePoint | None = None
-        self._shown_position: tuple[Branch, int] | None = None
+        self._shown_position: tuple[Branch | None, int] = None, 0
         self._hides_names = False
         self._violations: list[Violation] = []
         self._staged_violations: list[Violation] = []
@@ -42,6 +43,11 @@ class ViewUpdater(QObject):
             lambda: window.stage.set_question(controller.stage_question)
         )
         controller.picture_focus_wanted.connect(window.stage.focus_question)
+        controller.is_view_calm = self._is_calm
+
+    def _is_calm(self) -> bool:
+        """Return whether few frames are enough. The charts in the drawer scroll, so they need all frames."""
+        return not self._window.play_bar.is_drawer_open and self._window.stage.is_calm()
 
     def show_session(self) -> None:
         """Update all widgets, because another session is open."""
@@ -56,6 +62,7 @@ class ViewUpdater(QObject):
         if self._controller.views.postpone(self._show_state, UpdateOrder.STATE):
             return
         window, session = self._window, self._controller.session
+        _, shown_count = self._shown_position
         if session.has_passed_events:  # A user who steps needs the whole caption.
             self._mode_hint.hide_paused()
         if self._compare.showing and session.spoilers.secrecy.hides_cluster:
@@ -71,7 +78,18 @@ class ViewUpdater(QObject):
         window.caption.show_time(session.moment)
         for panel in window.panels.values():
             panel.show_session(session)
-        window.context.update_actions()
+        if self._has_only_heartbeats(session, shown_count):
+            window.context.actions.update_later()
+        else:
+            window.context.update_actions()
+
+    def _has_only_heartbeats(self, session: Session, shown_count: int) -> bool:
+        """Return whether the playback has just passed heartbeats, which concern no selected object."""
+        has_played_on = session.playback.playing and 0 < shown_count < session.count
+        if not has_played_on or self._controller.selected or not self._controller.has_calm_frames:
+            return False
+        passed = session.branch.records(shown_count, session.count)
+        return self._is_calm() and not any(isinstance(record.event, Acted) for record in passed)
 
     def _cover_panels(self, session: Session) -> None:
         """Cover the panels that show more than a deciding server knows."""
