@@ -22,6 +22,8 @@ _MODULES = (
     "teaching.classes.slide_text",
     "ui.teaching.lessons.column.step_page",
     "ui.teaching.lessons.column.panel",
+    "teaching.lessons.progress.carried_places",
+    "ui.shell.lesson_view.view",
     "ui.teaching.home.lesson_sheets",
     "tools.search.verdict.judge",
     "ui.panels.rules.searches",
@@ -76,7 +78,7 @@ def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     )
 
     for path in lessons_in(shipped_folder()):
-        while is_home_playing():  # Reading all lessons would disturb its motions.
-            yield "waiting"
         read_listed_file(path)
         yield path.name
+        while is_home_playing():  # Reading more than the first lesson would disturb its motions.
+            yield "waiting"
