@@ -5,6 +5,7 @@ order. But a bug can corrupt the log, so this module takes only the order from i
 command itself, once, and only between the request and the response. Then it compares the results.
 
 If a result differs, another order may still explain it. So only the search reports violations.
+It reads all earlier operations on that key, so the first wrong result in a long run takes longer to check.
 """
 
 from collections.abc import Callable, Mapping

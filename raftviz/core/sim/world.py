@@ -2,6 +2,15 @@
 
 A ``World`` contains the latest state of one branch. ``World.at`` creates a world for any position
 of the history, for example to start a branch in the past.
+
+The simulator's time is spread over many small functions, so optimizing one of them gains little.
+When you change it, keep these techniques:
+
+- Values that nearly every event or frame creates are frozen classes of ``msgspec.Struct``. The garbage
+  collector ignores them (``gc=False``), so they must not be part of a reference cycle.
+- ``isinstance`` is slow for a struct if its result is false, so frequent code tests ``type(role) is Leader``.
+- A struct in ``raft/`` needs ``works_with_attrs``, because students may copy it with ``attrs.evolve``.
+- ``run_until`` and ``run_events`` check many events at once, which is faster than calling ``step``.
 """
 
 from collections.abc import Callable, Sequence
