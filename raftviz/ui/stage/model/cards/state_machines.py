@@ -257,5 +257,10 @@ def sessions_of(state: StageState, host: Host, repeats: Sequence[int]) -> list[S
             name = moment.naming.name(client) if client else f"session {key}"
             request, result = f"{name}'s request {serial}", result[:LONGEST_VALUE] or "none"
             forms = f"{request}: {result}", f"{name}: {result}"
+            # The result of a registration is the id of its session, which is the index of its entry.
+            if any(
+                first.command and first.command.serial == serial for first in log.slice(key, key)
+            ):
+                forms = f"{name}'s registration", f"{name}: registered"
             texts.append(SessionFact(*map(for_display, forms)))
     return texts

@@ -142,3 +142,11 @@ def test_a_screen_reader_gets_the_values_and_the_skipped_entries():
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
 def test_an_open_question_hides_the_value_that_a_read_will_get(secrecy):
     assert table(cluster("request x=1 to S1", reads="index"), secrecy).rows[0].machine is None
+
+
+def test_a_new_session_shows_its_registration_instead_of_a_result():
+    world = cluster(sessions=1)
+    do(world, "request x=1 to S1 from C1")
+    step_until(world, lambda it: it.hosts[1].server.replica.sessions)
+    secrecy = attrs.evolve(NO_SECRETS, details=USUAL_DETAILS | {"sessions"})
+    assert table(world, secrecy).rows[0].machine_facts == ("remembers C1's registration",)
