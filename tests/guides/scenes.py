@@ -17,9 +17,6 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.cli import commands
-from raftviz.core.changes.change import ChangeKind
-from raftviz.core.changes.detection import kinds_of
-from raftviz.core.reference.questions import SUMMARY_GUIDE, WATCH_LINK
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
@@ -38,28 +35,19 @@ from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.widgets.view import DiagramView
-from raftviz.ui.stories.ending_diagrams import LEAST_MOVES
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
-from raftviz.ui.teaching.help.guide_page import PICTURE_LINK
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 from tests.extras.check.simulated_program import SimulatedProgram
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.guides import animation
 from tests.guides.code_blocks import blocks
+from tests.guides.rule_pictures import RULE_LINKS, rule_picture
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
 from tests.ui.screenshots import situations
 
 SIZE = (1024, 640)
-
-DIAGRAM_SIZE = (740, 350)
-"""The page *Help* is nearly this wide, so the words of a diagram stay legible."""
-
-DRAWN_MOVES = {"vote_never_saved": 4, "read_unconfirmed": 6, "stale_term_accepted": 6}
-"""These diagrams begin earlier than their stories, to show where the votes and entries come from."""
 
 ASSIGNMENT = f"""{graded_class.HEAD}\
 - 6 points: [Leader election](lesson:a-leader-falls)
@@ -341,53 +329,6 @@ def two_endings(window: MainWindow) -> QWidget:
     return endings
 
 
-def with_marked_mistake(scope: DiagramScope) -> DiagramScope:
-    """Mark where the run parts from Raft's. A crash is no mistake, so mark the vote that it loses instead."""
-    branch, focus = scope.end.branch, scope.focus
-    if ChangeKind.CRASH not in kinds_of(branch[focus]):
-        return attrs.evolve(scope, focus_words="the mistake")
-    own = (number for number in range(focus) if branch[number].part == branch[focus].part)
-    vote = max(number for number in own if ChangeKind.VOTE in kinds_of(branch[number]))
-    return attrs.evolve(
-        scope, focus=vote, focus_words="the mistake: this vote is not saved", instead=None
-    )
-
-
-def missing_rule_scope(change: str) -> DiagramScope:
-    """Return the story of a stored verdict. The guide has neither its numbered sentences nor Raft's run."""
-    endings = of_changed_rule(change, NO_SECRETS, DRAWN_MOVES.get(change, LEAST_MOVES)).endings
-    assert endings is not None
-    scope = endings[0].titled_scope
-    return attrs.evolve(
-        with_marked_mistake(scope),
-        title="Without this rule",
-        stops=(scope.stops[0], scope.stops[-1]),
-        numbers=("",),
-    )
-
-
-def missing_rule(change: str, window: MainWindow) -> QWidget:
-    frame = QWidget()
-    view = DiagramView(window.looks.theme)
-    view.setParent(frame)
-    view.resize(*DIAGRAM_SIZE)
-    view.show_scopes([missing_rule_scope(change)])
-    assert view.sheet is not None
-    assert view.sheet.is_whole, change
-    frame.resize(view.width(), round(view.sheet.height) + 6)
-    return frame
-
-
-_SUMMARY = (GUIDES / f"{SUMMARY_GUIDE}.md").read_text("utf-8")
-
-MISSING_RULES = {
-    picture[2]: link[2]
-    for picture, link in zip(
-        PICTURE_LINK.finditer(_SUMMARY), WATCH_LINK.finditer(_SUMMARY), strict=True
-    )
-}
-"""The changed rule for each picture of *Raft in ten pictures*, from the link below the picture."""
-
 SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
@@ -397,4 +338,4 @@ SCENES: dict[str, Callable[[MainWindow], QWidget]] = {
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
-SCENES |= {name: partial(missing_rule, change) for name, change in MISSING_RULES.items()}
+SCENES |= {name: partial(rule_picture, name) for name in RULE_LINKS}

@@ -10,6 +10,7 @@ A link *Watch it* names one of three kinds of files, and its title says what to 
 - For a scenario, the title is a condition. The run leads to the first moment at which it holds.
   With the title ``A, until B``, it plays on from the condition A to the condition B.
 - For ``what-if.md``, the title is a changed rule with a stored verdict, whose story is played.
+  For the summary, ``assets/summary-moves.toml`` can replace the moves of this story.
 - For a study, the title has a value for each slider of *Try a setting*. A talk plays the run of these values.
 
 If you add a link, state what its moment shows in ``tests/ui/shell/test_answer_runs.py``.
@@ -38,6 +39,8 @@ class WatchLink:
     claim: str
     outcome: str = ""
     """The condition until which a scenario plays on. The last sentence of the claim tells it."""
+    moves: tuple[str, ...] = ()
+    """The statements that replace the stored story of a changed rule."""
 
     @property
     def captions(self) -> tuple[str, ...]:
@@ -58,10 +61,11 @@ class RaftQuestion:
     link: WatchLink | None
 
 
-def _watch_link(file: str, title: str, claim: str) -> WatchLink:
+def _watch_link(link: re.Match[str], moves: Mapping[str, list[str]]) -> WatchLink:
     """Read a link. With the title ``A, until B``, a scenario plays on from the condition A to B."""
+    file, title, claim = link.groups()
     place, _, outcome = title.partition(", until ")
-    return WatchLink(file, place, claim, outcome)
+    return WatchLink(file, place, claim, outcome, tuple(moves.get(place, ())))
 
 
 def notes_in(text: str) -> dict[str, str]:
@@ -73,7 +77,11 @@ def notes_in(text: str) -> dict[str, str]:
 def raft_questions(guide: str = QUESTIONS_GUIDE) -> Mapping[str, RaftQuestion]:
     """Return the questions by their titles, in the order of the guide."""
     text = asset_path("guides", f"{guide}.md").read_text("utf-8")
-    questions = {}
+    questions, moves = {}, {}
+    if guide == SUMMARY_GUIDE:
+        import tomllib  # noqa: PLC0415 - slow to import
+
+        moves = tomllib.loads(asset_path("summary-moves.toml").read_text("utf-8"))
     for part in text.split("\n## ")[1:]:
         chapter, *sections = map(str.strip, part.split("\n### "))
         for section in sections:
@@ -86,6 +94,6 @@ def raft_questions(guide: str = QUESTIONS_GUIDE) -> Mapping[str, RaftQuestion]:
                 " ".join(answer.replace("*", "").split()),
                 notes.get("also", ""),
                 tuple(notes.get("rules", "").split()),
-                _watch_link(*link.groups()) if link else None,
+                _watch_link(link, moves) if link else None,
             )
     return questions

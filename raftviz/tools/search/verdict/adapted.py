@@ -1,4 +1,4 @@
-"""Adapt a stored story to a run that uses both the no-op and ReadIndex (§8).
+"""Adapt a stored story to other moves, or to a run that uses both the no-op and ReadIndex (§8).
 
 Stored stories are as short as possible, so most of them use neither.
 """
@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.raft.cluster import Options
 from raftviz.tools.search.verdict.model import Safety, Verdict
-from raftviz.tools.search.verdict.story import StoryScript, harm_story, stuck_story
+from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story, stuck_story
 
 WITHOUT_NO_OP = "Its leaders begin without a no-op."
 
@@ -30,8 +30,25 @@ def adapted_verdict(verdict: Verdict, options: Options) -> tuple[Verdict, str]:
         )
         told = tell(verdict.changes, attrs.evolve(script, settings=settings))
         if told and told.ending in answer.ending:
-            adapted = attrs.evolve(answer, story=told.story, reason=told.reason)
-            basic, *others = (adapted if old is answer else old for old in verdict.answers)
-            verdict = attrs.evolve(verdict, basic=basic, extensions=tuple(others))
+            verdict = _with_story(verdict, told)
             break
     return verdict, "" if no_op else WITHOUT_NO_OP
+
+
+def with_moves(verdict: Verdict, moves: tuple[str, ...]) -> Verdict:
+    """Return a verdict whose story has these statements, if there are any. They must end in harm."""
+    if not moves:
+        return verdict
+    assert verdict.story is not None
+    told = harm_story(
+        verdict.changes, attrs.evolve(StoryScript.of(verdict.story), statements=moves)
+    )
+    assert told is not None
+    return _with_story(verdict, told)
+
+
+def _with_story(verdict: Verdict, told: ToldStory) -> Verdict:
+    answer = verdict.main_answer
+    adapted = attrs.evolve(answer, story=told.story, reason=told.reason)
+    basic, *others = (adapted if old is answer else old for old in verdict.answers)
+    return attrs.evolve(verdict, basic=basic, extensions=tuple(others))

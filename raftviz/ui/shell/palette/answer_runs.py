@@ -18,7 +18,7 @@ from raftviz.raft.cluster import Options
 from raftviz.resources import asset_path
 from raftviz.tools.experiments.studies import Positions, typical_study
 from raftviz.tools.experiments.sweep import StudyResult, run_study
-from raftviz.tools.search.verdict.adapted import adapted_verdict
+from raftviz.tools.search.verdict.adapted import adapted_verdict, with_moves
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.activities import (
     Activities,
@@ -71,7 +71,7 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
             _show_sliders(context, name, positions, back)
     else:
         options = detours.slide_options if detours else Options()
-        story, stop = _bug_story(link.place, options) if changes else (_scenario_story(link), 1)
+        story, stop = _bug_story(link, options) if changes else (_scenario_story(link), 1)
         if detours:
             detours.pause_for_choice()
             detours.tell(story, question.title)
@@ -82,11 +82,12 @@ def watch_answer(context: AppContext, question: RaftQuestion, back: Callable[[],
             bar.play(story, stop)
 
 
-def _bug_story(change: str, options: Options) -> tuple[SideStory, int]:
+def _bug_story(link: WatchLink, options: Options) -> tuple[SideStory, int]:
     """Return the story of a change, and the first stop at which Raft would decide differently."""
-    verdict = stored_verdict([change])
+    verdict = stored_verdict([link.place])
     assert verdict is not None
-    story = story_of_change(change, verdict, options)
+    verdict = with_moves(verdict, link.moves)
+    story = story_of_change(link.place, verdict, options)
     told = adapted_verdict(verdict, options)[0].story
     assert told is not None
     moves = told.moves[-story.moves :]
