@@ -25,6 +25,7 @@ class PanelId(StrEnum):
     FUTURES = "futures"
     WRITE_RAFT = "write-raft"
     GUIDES = "guides"
+    SUMMARY = "ten-pictures"
     GLOSSARY = "glossary"
     SYMBOLS = "legend"
     LOGS = "logs"
@@ -56,6 +57,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     PanelId.WRITE_RAFT: ("Write Raft",),
     "decisions": ("Decisions",),
     PanelId.GUIDES: ("Guides",),
+    PanelId.SUMMARY: ("Raft in ten pictures",),
     PanelId.GLOSSARY: ("Glossary",),
     PanelId.SYMBOLS: ("Symbols", "Legend"),
     PanelId.LOGS: ("Logs",),  # this panel is always visible, too

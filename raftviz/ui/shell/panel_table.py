@@ -6,6 +6,7 @@ opens sooner.
 
 from collections.abc import Callable
 from functools import partial
+from typing import TYPE_CHECKING
 
 import attrs
 
@@ -19,6 +20,9 @@ from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.stage.diagram_panel import RecentDiagram
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.tools.futures.commands import open_futures
+
+if TYPE_CHECKING:
+    from raftviz.core.reference.questions import RaftQuestion
 
 
 @attrs.frozen
@@ -91,18 +95,29 @@ def _rules(context: AppContext) -> View:
     return view
 
 
+def _watch(context: AppContext, panel: str, question: "RaftQuestion") -> None:
+    from raftviz.ui.shell.palette.answer_runs import watch_answer
+
+    watch_answer(context, question, partial(context.show_panel, panel))
+
+
 def _guides(context: AppContext) -> View:
-    from raftviz.core.reference.questions import RaftQuestion
     from raftviz.ui.shell.hidden_answers import is_question_open
     from raftviz.ui.teaching.help.guides_panel import GuidesView
 
-    def watch(question: RaftQuestion) -> None:
-        from raftviz.ui.shell.palette.answer_runs import watch_answer
-
-        watch_answer(context, question, partial(context.show_panel, PanelId.GUIDES))
-
     view = GuidesView(partial(is_question_open, context))
-    view.watch_wanted.connect(watch)
+    view.watch_wanted.connect(partial(_watch, context, PanelId.GUIDES))
+    return view
+
+
+def _summary(context: AppContext) -> View:
+    from raftviz.ui.shell.hidden_answers import is_question_open
+    from raftviz.ui.teaching.help.opening import show_guides
+    from raftviz.ui.teaching.help.summary_panel import SummaryView
+
+    view = SummaryView(partial(is_question_open, context))
+    view.watch_wanted.connect(partial(_watch, context, PanelId.SUMMARY))
+    view.guide_wanted.connect(partial(show_guides, context))
     return view
 
 
@@ -216,6 +231,7 @@ PANELS = (
     PanelRow(PanelId.GUIDES, Place.HELP, _guides),
     PanelRow(PanelId.GLOSSARY, Place.HELP, _glossary),
     PanelRow(PanelId.SYMBOLS, Place.HELP, _legend),
+    PanelRow(PanelId.SUMMARY, Place.SUMMARY, _summary),
     PanelRow(PanelId.DIAGRAM, Place.DRAWER, _diagram, shows_run=True),
     PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True),
     PanelRow(PanelId.CLIENTS, Place.DRAWER, _clients, shows_run=True),

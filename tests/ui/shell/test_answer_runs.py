@@ -229,7 +229,7 @@ def test_an_answer_ends_on_the_way_back_to_a_lesson(person, own_lesson, command)
 def test_the_course_leads_to_the_summary_whose_links_play_their_bugs(person):
     person.window.command_actions["lessons"].trigger()
     person.window.findChild(QAbstractButton, SUMMARY_GUIDE).click()
-    guides = person.window.panels["guides"].view
+    guides = person.window.panels["ten-pictures"].view
     for title, rule in raft_questions(SUMMARY_GUIDE).items():
         assert guides.isVisible()
         text = guides.page.document()

@@ -19,7 +19,8 @@ from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette import contents, dialog
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.shell.palette.ranking import NEAREST_QUESTIONS
-from raftviz.ui.teaching.help.guides_panel import ANSWERS_WAIT, GuidesView
+from raftviz.ui.teaching.help.guide_reader import ANSWERS_WAIT
+from raftviz.ui.teaching.help.guides_panel import GuidesView
 from raftviz.ui.teaching.home.controller import HomeController
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.shell.palette_rows import rows
@@ -361,7 +362,10 @@ def test_the_guide_hides_its_answers_during_a_question(person: Person) -> None:
 def test_the_summary_is_hidden_during_a_question(person: Person) -> None:
     assert choose(person, "cheat sheet", "Guide").target == SUMMARY_GUIDE
     person.window.lessons.open(LESSON)
-    assert person.window.context.open_panel("guides").page.toPlainText().strip() == ANSWERS_WAIT
+    for panel in ("ten-pictures", "guides"):
+        view = person.window.context.open_panel(panel)
+        view.show_section(SUMMARY_GUIDE, "")
+        assert view.page.toPlainText().strip() == ANSWERS_WAIT
 
 
 @pytest.mark.long

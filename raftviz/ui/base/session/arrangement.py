@@ -25,13 +25,14 @@ class Place(Enum):
     DECIDING_RULE = "Deciding rule"
     WHY = "Why?"
     HELP = "Help"
+    SUMMARY = "Summary"
     RULES = "Rules"
     WHAT_IF = "What if?"
     DRAWER = ""
 
 
-PAGES = (Place.WHY, Place.HELP, Place.RULES, Place.WHAT_IF)
-FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING)
+PAGES = (Place.WHY, Place.HELP, Place.SUMMARY, Place.RULES, Place.WHAT_IF)
+FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING, PanelId.SUMMARY)
 """The panels that show runs of their own, and therefore replace the stage, the play bar and the side column."""
 _TOOLS = (Place.WRITE_RAFT, Place.LOG_REPORT)
 """The places that take the side column, unless a lesson has it."""

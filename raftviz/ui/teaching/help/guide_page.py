@@ -81,11 +81,21 @@ class GuidePage(PageBrowser):
             if QImageReader(file).canRead():
                 files[address] = file
         addresses = {address: address for address in files}
-        self.setHtml(rich_text(text, theme, addresses, is_link=is_link))
+        self.setHtml(
+            self._html(text, lambda part: rich_text(part, theme, addresses, is_link=is_link))
+        )
         found = QTextCursor()
         while not (found := self.document().find(_PICTURE_CHARACTER, found)).isNull():
             self._pictures.append(_GuidePicture(found, files))
         self._fit_pictures()
+
+    def _html(self, text: str, render: Callable[[str], str]) -> str:
+        """Return the page for a text. ``render`` converts Markdown to HTML."""
+        return render(text)
+
+    def _picture_room(self) -> int:
+        """Return the largest width that a picture may have."""
+        return int(self.viewport().width() - 2 * self.document().documentMargin())
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -105,7 +115,7 @@ class GuidePage(PageBrowser):
         super().paintEvent(event)
 
     def _fit_pictures(self) -> None:
-        room = int(self.viewport().width() - 2 * self.document().documentMargin())
+        room = self._picture_room()
         edit = QTextCursor(self.document())
         edit.beginEditBlock()  # Qt then arranges the text only once.
         for picture in self._pictures:

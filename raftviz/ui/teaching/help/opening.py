@@ -1,13 +1,15 @@
 """Opens the guides from commands, the search and other panels."""
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.questions import SUMMARY_GUIDE
 from raftviz.ui.base.session.app_context import AppContext
 
 
 def show_guides(context: AppContext, guide: str = "", heading: str = "") -> None:
-    """Open the guides, optionally at a heading of one guide."""
-    from raftviz.ui.teaching.help.guides_panel import GuidesView  # noqa: PLC0415 - slow to import
+    """Open the guides, optionally at a heading of one guide. The summary has a page of its own."""
+    from raftviz.ui.teaching.help.guide_reader import GuideReader  # noqa: PLC0415 - slow to import
 
-    view = context.open_panel(PanelId.GUIDES, GuidesView)
+    panel = PanelId.SUMMARY if guide == SUMMARY_GUIDE else PanelId.GUIDES
+    view = context.open_panel(panel, GuideReader)
     if guide:
         view.show_section(guide, heading)

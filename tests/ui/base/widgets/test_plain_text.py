@@ -43,6 +43,7 @@ from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.ring.request_field import RequestField
 from raftviz.ui.stage.ring.requests import RequestController
+from raftviz.ui.teaching.help.guide_page import GuidePage
 from raftviz.ui.tools.experiments.study_controller import StudyController
 from raftviz.ui.tools.experiments.study_sliders import StudySliders
 from tests.teaching.lessons.sample_lessons import HEAD
@@ -165,7 +166,7 @@ def misread_tips() -> tuple[set[str], Counter[str]]:
 
 def has_foreign_image(page: QTextBrowser) -> bool:
     """Return whether a page has an image from the user's text. Only the guides have pictures of their own."""
-    html, is_guide = page.document().toHtml(), type(page.parent()).__name__ == "GuidesView"
+    html, is_guide = page.document().toHtml(), isinstance(page, GuidePage)
     return MARK in html and (not is_guide or "nowhere.png" in html)
 
 

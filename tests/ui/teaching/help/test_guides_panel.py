@@ -11,8 +11,9 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.resources import asset_path
 from raftviz.ui.base.theme.theme import DARK, LIGHT
-from raftviz.ui.teaching.help import guides_panel
-from raftviz.ui.teaching.help.guides_panel import GuidesView, anchor, guides_by_reader
+from raftviz.ui.teaching.help import guide_reader, guides_panel
+from raftviz.ui.teaching.help.guide_reader import anchor
+from raftviz.ui.teaching.help.guides_panel import GuidesView, guides_by_reader
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 GUIDES = [guide for guides in guides_by_reader().values() for guide in guides]
@@ -103,7 +104,8 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
 ) -> None:
     (tmp_path / "commands.md").write_text("# Commands\n\n[a](added.md#b) [c](gone.md) [d](../d.py)")
     (tmp_path / "added.md").write_text("# Added\n\n## B")
-    monkeypatch.setattr(guides_panel, "asset_path", lambda _, *name: tmp_path.joinpath(*name))
+    for module in (guide_reader, guides_panel):
+        monkeypatch.setattr(module, "asset_path", lambda _, *name: tmp_path.joinpath(*name))
     view = GuidesView()
     qtbot.addWidget(view)
     view.set_theme(LIGHT)
