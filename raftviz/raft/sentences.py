@@ -25,9 +25,12 @@ from msgspec.structs import replace
 from raftviz.system.word_lists import with_joints
 
 Idea = Literal[
-    "terms", "roles", "commits", "heartbeats", "other_servers", "timers", "clients", "subclause"
-]
+    "terms", "roles", "commits", "heartbeats", "other_servers", "timers", "log_checks", "clients",
+    "subclause",
+]  # fmt: skip
 """What a lesson or an exported picture can hide, and the point of grammar that matters when clauses are joined."""
+
+Ideas = frozenset[Idea]
 
 _WORDS_OF_IDEAS: dict[Idea, str] = {
     "terms": "term terms current_term",
@@ -150,16 +153,16 @@ class Phrase(msgspec.Struct, frozen=True, gc=False):
         """Return the same words with this ``kind``."""
         return replace(self, kind=kind)
 
-    def without(self, idea: Idea) -> "Phrase":
-        """Omit an idea: each optional part that needs it, or else the sentence or the item of a list."""
-        return self._without(idea) or NOTHING_SAID
+    def without(self, *ideas: Idea) -> "Phrase":
+        """Omit ideas: each optional part that needs one, or else the sentence or the item of a list."""
+        return (self._without(ideas) or NOTHING_SAID) if ideas else self
 
-    def _without(self, idea: Idea) -> "Phrase | None":
+    def _without(self, ideas: tuple[Idea, ...]) -> "Phrase | None":
         """Return None if the phrase around this one must be omitted, too."""
-        parts = [part if isinstance(part, str) else part._without(idea) for part in self.parts]
+        parts = [part if isinstance(part, str) else part._without(ideas) for part in self.parts]
         omitted = [part is None for part in parts]
         is_lost = any(omitted) and (all(omitted) or not self.joint)
-        if self.idea == idea or is_lost:
+        if self.idea in ideas or is_lost:
             return NOTHING_SAID if self.is_optional else None
         return replace(self, parts=tuple(filter(None, parts)))
 

@@ -4,8 +4,10 @@ from typing import Literal, get_args
 
 import attrs
 
+from raftviz.raft.sentences import Idea, Ideas
+
 Detail = Literal[
-    "other_servers", "roles", "timers", "heartbeats", "bugs",
+    "other_servers", "roles", "timers", "heartbeats", "bugs", "log_checks",
     "terms", "votes", "commits", "voted_for", "commit_index", "indexes", "disks", "sessions",
     "snapshots", "majorities", "values", "memory",
 ]  # fmt: skip
@@ -19,6 +21,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "timers": "Election timers",
     "heartbeats": "Heartbeats",
     "bugs": "Badge of enabled bugs",
+    "log_checks": "Comparisons of logs",
     "terms": "Terms",
     "votes": "Votes of candidates",
     "commits": "Commits",
@@ -33,7 +36,9 @@ DETAIL_TITLES: dict[Detail, str] = {
     "majorities": "Majorities",
 }
 
-BASIC_DETAILS: Details = frozenset({"other_servers", "roles", "timers", "heartbeats", "bugs"})
+BASIC_DETAILS: Details = frozenset(
+    {"other_servers", "roles", "timers", "heartbeats", "bugs", "log_checks"}
+)
 """Every level has these details. Only a lesson or a slide can hide them."""
 
 USUAL_DETAILS: Details = BASIC_DETAILS | {"terms", "votes", "commits", "values"}
@@ -66,12 +71,24 @@ class DetailChange:
     """Those of the shown details that an author has asked for by name."""
     introduced: Details = frozenset()
     """The details that earlier steps of the lesson have shown."""
+    postponed: Details = frozenset()
+    """The details that the whole lesson hides."""
+
+    @property
+    def untaught(self) -> Ideas:
+        """The ideas that are not introduced yet. If only a step hides commits, they would answer its question."""
+        ideas: list[Idea] = ["terms", "log_checks"]
+        if "commits" in self.postponed - self.introduced:
+            ideas.append("commits")
+        return frozenset(idea for idea in ideas if idea in self.hidden)
 
     def then(self, later: "DetailChange") -> "DetailChange":
         """Return both changes as one. If they name the same detail, the later one decides."""
         shown, hidden = self.shown - later.hidden, self.hidden - later.shown
         named = (self.named - later.hidden) | later.named
-        return DetailChange(shown | later.shown, hidden | later.hidden, named, self.introduced)
+        return attrs.evolve(
+            self, shown=shown | later.shown, hidden=hidden | later.hidden, named=named
+        )
 
     def applied_to(self, level: Details) -> Details:
         """Return the details to show. A class that does not know terms gets no advanced details either."""

@@ -171,6 +171,9 @@ class _Teller:
     def of_harm(self, harmed: Future) -> Consequence | None:
         """Tell a harm. If it lets two leaders sell one seat, play on until they have."""
         longer = with_double_sale(harmed, self._decision.server.id)
+        has_sold_twice = bool(tickets_for_one_seat(receipts_at(harmed.world.moment)))
+        if has_sold_twice and "commits" in self._decision.untaught:
+            longer = harmed
         found = self._beside_raft(longer, is_double_sale=True) if longer else None
         return found or self._beside_raft(harmed)
 
@@ -206,7 +209,7 @@ class _Teller:
         return self._consequence("none", decided, by_raft, (yours, rafts))
 
     def of_delay(self, delay: GoalDelay, risk: str) -> Consequence:
-        yours, rafts = result_text.of_delay(delay, self._start.world)
+        yours, rafts = result_text.of_delay(delay, self._start.world, self._decision.untaught)
         endings = f"{yours} {risk}".strip(), rafts
         found = self._consequence("delay", delay.yours, delay.rafts, endings, delay.goal.passenger)
         late, soon = result_text.delay_labels(delay, self._start.world)

@@ -7,6 +7,7 @@ from functools import partial
 import attrs
 
 from raftviz.core.explain.harms.visible_harm import ticket_words
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.clients.client import Operation
 from raftviz.core.sim.decisions.decision import COMMIT, SAVE, OpenDecision
@@ -199,9 +200,8 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
             )
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
-        yield ClusterGoal(
-            "you", f"store entry {last.index}", f"lack entry {last.index}", stores, last
-        )
+        entry = entries_words([last]) if "commits" in decision.untaught else f"entry {last.index}"
+        yield ClusterGoal("you", f"store {entry}", f"lack {entry}", stores, last)
     if decision.name == COMMIT:
         # The last missing entry would give Raft's answer away, so the goal is the first one.
         server = decided.hosts[me].server

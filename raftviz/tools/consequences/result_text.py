@@ -15,7 +15,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import WIN_ELECTION
-from raftviz.raft.sentences import capitalized
+from raftviz.raft.sentences import Ideas, capitalized
 from raftviz.raft.server import Leader, Server, role_name
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plurals import counted
@@ -28,9 +28,11 @@ RECOVERS = "After that, the cluster recovers anyway."
 
 WITHOUT_YOU = "The cluster has committed this entry anyway, so you fall behind."
 
+_LEFT_BEHIND = "The other servers go on without you."
+
 NO_HARM_FOUND = "This answer is a risk: it breaks nothing here, but it can in another run."
 
-_AGREEMENT = "No server executes a conflicting entry."
+_AGREEMENT = "No server executes a different entry."
 
 
 def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World) -> tuple[str, str]:
@@ -158,13 +160,15 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
     return is_newest and all(other.command != entry.command for other in entries)
 
 
-def of_delay(delay: GoalDelay, start: World) -> tuple[str, str]:
+def of_delay(delay: GoalDelay, start: World, untaught: Ideas) -> tuple[str, str]:
     """Return the lines about a delay. They name no time of the whiteboard, where times only order events."""
     soon_us = delay.reached_us - start.time_us
     when = "without this delay"
     if soon_us and not start.network.is_whiteboard:
         when = f"after another {_duration(soon_us)}"
-    yours = _of_missed_goal(delay, start) if delay.is_missed else _of_recovery(delay, start)
+    yours = (
+        _of_missed_goal(delay, start, untaught) if delay.is_missed else _of_recovery(delay, start)
+    )
     return yours, f"{capitalized(delay.goal.who)} {delay.goal.reached} {when}."
 
 
@@ -177,7 +181,7 @@ def delay_labels(delay: GoalDelay, start: World) -> tuple[str, str]:
     return counted(delay.messages, "more message") if delay.messages else "disk write", rafts
 
 
-def _of_missed_goal(delay: GoalDelay, start: World) -> str:
+def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> str:
     goal, world = delay.goal, delay.yours.world
     waiting = still_waiting(world.moment, delay.rafts.world.moment)
     booked = (for_display(passenger_of(operation.command.text)) for operation in waiting)
@@ -195,7 +199,7 @@ def _of_missed_goal(delay: GoalDelay, start: World) -> str:
         return unserved if goal.passenger else f"{line} {unserved}"
     entry, committed = goal.own_entry, world.branch.committed(len(world.branch))
     if entry is not None and committed.event_of(entry.index, entry.term) is not None:
-        return f"{line} {WITHOUT_YOU}"
+        return f"{line} {_LEFT_BEHIND if 'commits' in untaught else WITHOUT_YOU}"
     return line
 
 

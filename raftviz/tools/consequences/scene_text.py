@@ -1,10 +1,13 @@
 """Tell a scene of a continuation in the words of the stories on the page *Rules*."""
 
+import attrs
+
 from raftviz.core.explain.moves.story_text import clock_words, move_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.addresses import name
 from raftviz.raft.sentences import Phrase
 
@@ -42,6 +45,7 @@ def scene_text(
             if answers:
                 times = f"{answers} more times" if answers > 1 else "again"
                 opening += f", and you decide the same way {times}"
+    after = attrs.evolve(after, secrecy=Secrecy(untaught=decision.untaught))
     return move_text(
         before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id
     )

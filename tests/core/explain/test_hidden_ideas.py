@@ -75,7 +75,7 @@ def test_a_headline_knows_the_entries_in_its_text(seed):
 @pytest.mark.slow
 @each_run
 def test_no_page_of_an_event_names_a_hidden_term(seed):
-    *_, end = moments(seed, Secrecy(precedes_terms=True))
+    *_, end = moments(seed, Secrecy(untaught=frozenset({"terms"})))
     causality = CausalityIndex(end.history, end.branch)
     for number in range(end.count):
         text = " ".join(answer_lines(ask_why(causality, end, PickedEvent(number))))

@@ -372,7 +372,7 @@ def test_a_step_keeps_no_committed_log_that_is_the_answer(where: str) -> None:
 def test_no_text_names_a_server_that_the_stage_hides() -> None:
     moment = start_lesson(watching(ONE_SERVER)).session.moment
     assert "other_servers" not in moment.secrecy.details
-    with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, precedes_terms=False))
+    with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, untaught=frozenset()))
     texts = [
         text
         for moment in (moment, with_terms)

@@ -7,6 +7,7 @@ If the harm of an answer depends on the term in which the server acts, the answe
 
 from itertools import groupby
 
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.links.network import Flight
@@ -17,11 +18,13 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import (
+    Ideas,
     Phrase,
     about_entries,
     about_message,
     as_phrase,
     joined,
+    needing,
     paragraph,
     say,
 )
@@ -123,15 +126,18 @@ def verdict_text(decision: OpenDecision) -> Phrase:
 
 def arrival_text(decision: OpenDecision) -> Phrase:
     """Return what the message says, with its values."""
-    return message_text(decision.flight, decision.name, decision.server)
+    return message_text(decision.flight, decision.name, decision.server, decision.untaught)
 
 
-def message_text(flight: Flight, decision: str, receiver: Server) -> Phrase:
+def message_text(flight: Flight, decision: str, receiver: Server, untaught: Ideas) -> Phrase:
     """Return ``arrival_text`` for the decision with this name. Without a name, it has all values."""
-    return about_message(_message_sentences(flight, decision, receiver), flight.id)
+    sentences = _message_sentences(flight, decision, receiver, untaught)
+    return about_message(sentences.without(*untaught - {"terms"}), flight.id)
 
 
-def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phrase:  # noqa: PLR0911 - one return per message
+def _message_sentences(  # noqa: PLR0911 - one return per message
+    flight: Flight, decision: str, receiver: Server, untaught: Ideas
+) -> Phrase:
     sender, message = mention(flight.source), flight.message
     match message:
         case AppendEntriesRequest(term=term) if d.has_no_entries(message, receiver):
@@ -148,7 +154,7 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
                 "Its last entry has index {index} and <term> {term}.", index=index, term=last_term
             )
             empty = "Its log is empty." if receiver.log.last_index else ""
-            return paragraph(request, last if index else empty)
+            return paragraph(request, needing("log_checks", last if index else empty))
         case RequestVoteResponse(term=term, vote_granted=granted):
             role, is_current = receiver.role, granted and term == receiver.current_term
             is_repeated = (
@@ -172,7 +178,7 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
             )
         case AppendEntriesRequest():
             return _entries_text(
-                sender, message, names_commit=decision in (d.COMMIT, d.EXECUTE, "")
+                sender, message, untaught, names_commit=decision in (d.COMMIT, d.EXECUTE, "")
             )
         case messages.AppendEntriesResponse(term=term, success=True, match_index=index):
             stored = (
@@ -194,10 +200,14 @@ def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phras
     )
 
 
-def _entries_text(sender: Phrase, request: AppendEntriesRequest, *, names_commit: bool) -> Phrase:
+def _entries_text(
+    sender: Phrase, request: AppendEntriesRequest, untaught: Ideas, *, names_commit: bool
+) -> Phrase:
     entries, index = request.entries, request.prev_log_index
     what = joined(" and ", map(_entry_text, entries)) or say("a <heartbeat>")
-    if len(entries) > _MOST_NAMED:
+    if entries and "log_checks" in untaught:
+        what = entries_words(entries)
+    elif len(entries) > _MOST_NAMED:
         first, last = entries[0].index, entries[-1].index
         what = about_entries(f"the entries {first} to {last}", first, last)
     before = say(
@@ -213,7 +223,7 @@ def _entries_text(sender: Phrase, request: AppendEntriesRequest, *, names_commit
             term=request.term,
             what=what,
         ),
-        before if index else "No entry comes before.",
+        needing("log_checks", before if index else "No entry comes before."),
         commit if names_commit else "",
     )
 
@@ -248,6 +258,8 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
             else say("You have not <voted> in this <term>.")
         )
     has_entries = not d.has_no_entries(decision.flight.message, me)
+    if decision.name in (d.VOTE, d.ACCEPT) and "log_checks" in decision.untaught:
+        has_entries = False
     if has_entries and decision.name in (d.VOTE, d.SAVE):
         facts.append(_last_entry_text(me))
     elif has_entries and decision.name in (d.ACCEPT, d.DELETE, d.COMMIT, d.KEEP):

@@ -283,7 +283,8 @@ def _arrival(moment: Moment, viewpoint: Viewpoint) -> Text:
     from raftviz.core.explain.decisions.decision_text import message_text  # noqa: PLC0415 - only needed for decisions
 
     if flight := asked_flight(moment):
-        return message_text(flight, viewpoint.decision, moment.state.hosts[flight.target].server)
+        receiver = moment.state.hosts[flight.target].server
+        return message_text(flight, viewpoint.decision, receiver, moment.secrecy.untaught)
     return say("You see only what {server} knows.", server=moment.naming.mention(viewpoint.server))
 
 

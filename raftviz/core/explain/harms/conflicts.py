@@ -211,9 +211,20 @@ class _Conflict:
             sentence=sentence,
             receipts=receipts,
             tiles=harm.tiles | loss.tiles,
-            notes=harm.notes,
+            notes=self._sales(key) or harm.notes,
             values=values,
             key=key,
+        )
+
+    def _sales(self, seat: str) -> tuple[tuple[int, str], ...]:
+        """Until commits are introduced, return notes that say to whom each server has given a seat."""
+        is_seat = self.moment.history.settings.options.machine == "seats"
+        if not (is_seat and "commits" in self.moment.secrecy.untaught):
+            return ()
+        return tuple(
+            (server.id, f"gave {seat} to {_short(passenger)}")
+            for server in (self.witness, self.actor)
+            if server and (passenger := server.replica.values.get(seat))
         )
 
     def different_logs(self) -> Harm:

@@ -29,7 +29,12 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, message_name
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    InstallSnapshotRequest,
+    message_name,
+)
 from raftviz.raft.phrases import members_phrase
 from raftviz.raft.sentences import Phrase, Text, say
 from raftviz.raft.state_machine import command_words, passenger_of
@@ -44,6 +49,12 @@ _APPENDING, _COMMITS = (Kind.COPY, Kind.DELETION), (Kind.COMMIT, Kind.KNOWN_COMM
 
 _BEFORE_ANSWER = {COMMIT: _APPENDING, SAVE: _APPENDING, EXECUTE: (*_APPENDING, *_COMMITS)}
 """For each decision, the changes that its message causes before the server decides."""
+
+_PLAIN_MESSAGES: dict[type, str] = {
+    AppendEntriesRequest: "request",
+    AppendEntriesResponse: "response",
+}
+"""What messages are called before a lesson has introduced how entries are committed."""
 
 _OF_SERVER: dict[type, str] = {
     acts.Crash: words.WORDINGS[Kind.CRASH].present,
@@ -186,6 +197,8 @@ class _StoryTeller:
             KIND_WORDS[message_name(flight.message)],
             loses_message(act, self._before.state),
         )
+        if "commits" in self._after.secrecy.untaught:
+            kind = _PLAIN_MESSAGES.get(type(flight.message), kind)
         template = "your {what}" if flight.source == voice.you else "the {what} from {me}"
         template += " is lost on its way to {target}" if is_lost else " reaches {target}"
         what = f"delayed {kind}" if isinstance(act, acts.Release) else kind
@@ -253,7 +266,7 @@ class _StoryTeller:
                 yield attrs.evolve(copied, who=(change.source,))
             case Kind.DELETION:
                 yield from self._deletion(change)
-            case Kind.COMMIT | Kind.KNOWN_COMMIT:
+            case Kind.COMMIT | Kind.KNOWN_COMMIT if "commits" not in self._after.secrecy.untaught:
                 yield from self._commit(change)
             case Kind.INSTALL:
                 if voice.you and change.source:

@@ -7,8 +7,8 @@ LATER_LESSON = "A later lesson explains this event"
 
 
 def shown_phrase(text: Text, moment: Moment) -> Phrase:
-    """If a lesson hides terms or servers, omit the parts of a text that need them."""
+    """Omit the parts of a text that need hidden servers, or ideas that are not introduced yet."""
     phrase = moment.naming.renamed(text)
     if not moment.secrecy.shows("other_servers"):
         phrase = phrase.without("other_servers")
-    return phrase.without("terms") if moment.secrecy.precedes_terms else phrase
+    return phrase.without(*moment.secrecy.untaught)

@@ -10,11 +10,13 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.findings.member_changes import MemberChanges, changes_in_request
 from raftviz.core.explain.findings.receipts import result_words
+from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.secrecy.viewpoint import is_without_logs
 from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -105,7 +107,8 @@ def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWo
         return words
     receiver = moment.history.host_at(moment.branch, flight.target, max(0, flight.cause))
     term = message.term * (receiver.server.current_term != message.term)
-    return replace(words, values=_values(message, receiver.server), term=term)
+    values = _values(message, receiver.server) if moment.secrecy.may_add("log_checks") else ()
+    return replace(words, values=values, term=term)
 
 
 def _values(message: raft.Message, receiver: Server) -> tuple[str, ...]:
@@ -133,6 +136,9 @@ def _entry_line(start: str, index: int, term: int) -> str:
 def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     """Return the words of a message about which a student decides. They come only from its fields."""
     message, words = flight.message, message_words(moment, flight) or _HEARTBEAT
+    if is_without_logs(moment.secrecy):
+        text = f"store {entries_words(words.entries)}" if words.entries else words.text
+        return replace(words, text=text, is_routine=False)
     values = _values(message, moment.state.hosts[flight.target].server)
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         words = _stored(message.match_index) if message.match_index else _HEARD

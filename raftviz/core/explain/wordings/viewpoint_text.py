@@ -5,7 +5,13 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.moment_counts import counts_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.core.sim.secrecy.viewpoint import LAST, PREVIOUS, asked_flight, has_confirmed
+from raftviz.core.sim.secrecy.viewpoint import (
+    LAST,
+    PREVIOUS,
+    asked_flight,
+    has_confirmed,
+    is_without_logs,
+)
 
 
 def seen_server_text(moment: Moment, number: int) -> str:
@@ -23,7 +29,8 @@ def seen_server_text(moment: Moment, number: int) -> str:
                 for what, count in counts_at(moment, host).items()
                 if votes_of(server) and count.agreed
             ]
-        lines.append(f"Your last index is {server.log.last_index}.")
+        if not is_without_logs(moment.secrecy):
+            lines.append(f"Your last index is {server.log.last_index}.")
         if moment.secrecy.shows_own_commits:
             lines.append(f"Your commit index is {server.commit_index}.")
         return "\n".join(lines)

@@ -12,7 +12,7 @@ from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequest
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
+from raftviz.raft.sentences import NOTHING_SAID, Ideas, Phrase, say
 from raftviz.raft.server import Server
 
 VOTE, ACCEPT, DELETE, COMMIT = "vote", "accept", "delete", "commit"
@@ -152,6 +152,7 @@ class OpenDecision:
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
     - ``safe_without_saving`` says why the server could respond before its write, even though Raft waits.
     - ``execution`` and ``read`` are what the decisions ``EXECUTE`` and ``READ`` are about.
+    - ``untaught`` are the ideas that the student does not know yet. The reason and the stories do without them.
     """
 
     name: str
@@ -169,6 +170,7 @@ class OpenDecision:
     execution: DueCommand | None = None
     read: WaitingRead | None = None
     unlisted: tuple[int, ...] = ()
+    untaught: Ideas = attrs.field(default=frozenset(), eq=False, repr=False)
 
     @property
     def term(self) -> int:
@@ -206,9 +208,9 @@ class OpenDecision:
 
     def reason(self, *, as_you: bool = True) -> Phrase:
         """Return the clause with Raft's reason. It calls the server “you”, or by its name."""
+        me, clause = mention(self.server.id), self.clause.without(*self.untaught)
         if as_you:
-            return self.clause
-        me, clause = mention(self.server.id), self.clause
+            return clause
         while pronoun := next((part for part in clause.walk() if part in (YOU, YOUR)), None):
             clause = clause.replaced(pronoun, me if pronoun == YOU else say("{me}'s", me=me))
         return clause

@@ -26,6 +26,7 @@ from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, Requ
 from raftviz.raft.rules import RULES, first_conflict, replicated_index
 from raftviz.raft.sentences import (
     Phrase,
+    needing,
     say,
 )
 from raftviz.raft.server import Candidate, Leader
@@ -195,13 +196,14 @@ class _Arrival:
         clause = say("{you} had not <voted> in <term> {term}", you=YOU, term=request.term)
         if (request.last_log_index, request.last_log_term) != (log.last_index, log.last_term):
             clause = say(
-                "{clause}, and the log of {sender} was at least as up-to-date: {logs}",
+                "{clause}[, and the log of {sender} was at least as up-to-date: {logs}]",
                 clause=clause,
                 sender=sender,
-                logs=logs,
+                logs=needing("log_checks", logs),
             )
         elif not d.has_no_entries(request, me):
-            clause = say("{clause}, and both logs ended with the same entry", clause=clause)
+            logs = needing("log_checks", "both logs ended with the same entry")
+            clause = say("{clause}[, and {logs}]", clause=clause, logs=logs)
         return self._yes_or_no(d.VOTE, YES, d.LOG_UP_TO_DATE, clause)
 
     def _lead(self, response: RequestVoteResponse, role: Candidate) -> OpenDecision:
@@ -266,7 +268,9 @@ class _Arrival:
             )
             if not d.has_no_entries(request, self._me):
                 start = match if before else "the request began at the start of the log"
-                clause = say("{clause}, and {start}", clause=clause, start=start)
+                clause = say(
+                    "{clause}[, and {start}]", clause=clause, start=needing("log_checks", start)
+                )
             is_trivial = not request.entries
             yield self._yes_or_no(d.ACCEPT, YES, d.LOGS_MATCH, clause, is_trivial=is_trivial)
             if request.entries:

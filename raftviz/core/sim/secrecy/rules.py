@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.sim.details import FACT_DETAILS, LEVELS, USUAL_DETAILS, Detail, Details
 from raftviz.core.sim.needs import NO_NEEDS, NeedKind, Needs, spaced, subjects
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.sentences import Ideas
 
 UNNAMED_PROPERTY = "A guarantee"
 
@@ -69,8 +70,8 @@ class Secrecy:
     """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
     viewpoint: Viewpoint | None = None
     """Who decides about which message. It is set exactly in the phase ``DECIDING``."""
-    precedes_terms: bool = False
-    """Whether terms and properties are not taught yet. Then all panels omit them, not only the stage."""
+    untaught: Ideas = frozenset()
+    """The ideas that a lesson has not introduced yet. Pictures and generated sentences do without them."""
     hides_clients: bool = False
     """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
     hides_responses: bool = False
@@ -135,6 +136,11 @@ class Secrecy:
     def shows_outlook(self) -> bool:
         """Whether a sentence may tell what will happen."""
         return self.phase is _FREE and not self.hides_later_events
+
+    @property
+    def precedes_terms(self) -> bool:
+        """Whether terms and properties are not taught yet. Then all panels omit them, not only the stage."""
+        return "terms" in self.untaught
 
     @property
     def precedes_raft(self) -> bool:
@@ -382,6 +388,7 @@ class Secrecy:
             hides_responses=False,
             details=self.details | results,
             withheld=self.withheld - results,
+            untaught=self.untaught - results,
         )
 
 

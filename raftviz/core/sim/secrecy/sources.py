@@ -20,7 +20,7 @@ def of_step(
     hides_cards: bool,
     withheld_by_step: Details = frozenset(),
 ) -> Secrecy:
-    """Return the secrecy of a lesson's step. If it hides terms, they are not taught yet."""
+    """Return the secrecy of a lesson's step."""
     secrecy = Secrecy(
         phase=phase,
         details=change.applied_to(level),
@@ -28,7 +28,7 @@ def of_step(
         withheld=change.hidden,
         introduced=change.introduced,
         withheld_by_step=withheld_by_step,
-        precedes_terms="terms" in change.hidden,
+        untaught=change.untaught,
         needs=needs,
         unmarked_servers=unmarked_servers,
         hides_clients=hides_clients,
@@ -62,4 +62,4 @@ def of_slide(
 def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:
     """Return the secrecy of a story beside a run. It has no question, but hides what the author hides."""
     shown = home.details if details is None else details
-    return Secrecy(details=shown, withheld=home.withheld, precedes_terms=home.precedes_terms)
+    return Secrecy(details=shown, withheld=home.withheld, untaught=home.untaught)

@@ -15,6 +15,7 @@ from raftviz.core.sim.history import History, Moment, State
 from raftviz.core.sim.host import Disk, Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.partial_state import LATER_ENTRIES, OF_HOST, UNKNOWN_COMMAND, PartlyKnownHost
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import (
@@ -42,8 +43,9 @@ def as_seen(moment: Moment) -> Moment:
         return moment
     state, now = moment.state, moment.time_us
     me, flight = state.hosts[secrecy.viewpoint.server], asked_flight(moment)
+    omits_logs = is_without_logs(secrecy)
     hosts = {
-        server: me if server == me.id else _other(server, me.server, flight)
+        server: me if server == me.id else _other(server, me.server, flight, omits_logs=omits_logs)
         for server in state.hosts
     }
     flights = {}
@@ -70,6 +72,12 @@ def as_seen(moment: Moment) -> Moment:
     )
 
 
+def is_without_logs(secrecy: Secrecy) -> bool:
+    """Return whether a student decides only by terms and votes, because comparing logs is not taught yet."""
+    decision = secrecy.viewpoint.decision if secrecy.viewpoint else ""
+    return "log_checks" in secrecy.untaught and decision in (ACCEPT, VOTE, STEP_DOWN)
+
+
 def asked_flight(moment: Moment) -> Flight | None:
     """Return the message of the open decision, or None if it is not in flight at this moment."""
     viewpoint = moment.secrecy.viewpoint
@@ -89,25 +97,27 @@ def has_confirmed(host: Host) -> bool:
     return "log" not in host.unknown and host.unknown >= {"role", LATER_ENTRIES}
 
 
-def _other(number: int, me: Server, flight: Flight | None) -> Host:
+def _other(number: int, me: Server, flight: Flight | None, *, omits_logs: bool) -> Host:
     """Return what a message tells about its sender, and what a leader knows about a follower."""
     message = flight.message if flight and flight.source == number else None
     server, unknown = Server(number), {*OF_HOST, LATER_ENTRIES}
     if (term := getattr(message, "term", None)) is not None:
         server = replace(server, current_term=term)
         unknown.remove("current_term")
-    if isinstance(message, RequestVoteRequest):
+    if isinstance(message, RequestVoteRequest) and not omits_logs:
         server = server.with_log(_ending(message.last_log_index, message.last_log_term, LAST))
         unknown -= {"log", LATER_ENTRIES}
     elif isinstance(message, AppendEntriesRequest):
         log = _ending(message.prev_log_index, message.prev_log_term, PREVIOUS)
+        if omits_logs:
+            log = _ending(message.prev_log_index, 0, UNKNOWN_COMMAND)
         server = replace(server, log=log.append(message.entries), role=Leader({}, {}, {}))
         unknown -= {"log", "role"}
     elif isinstance(message, InstallSnapshotRequest):
         log = Log((), message.last_included_index, message.last_included_term)
         server = replace(server, log=log, role=Leader({}, {}, {}))
         unknown -= {"log", "role"}
-    elif isinstance(me.role, Leader):
+    elif isinstance(me.role, Leader) and not omits_logs:
         match = me.role.match_index.get(number, 0)
         if isinstance(message, AppendEntriesResponse) and message.success:
             match = max(match, message.match_index * (term == me.current_term))

@@ -1,12 +1,20 @@
 """Check the decisions of a lesson: whether their messages come, and whether a wrong answer has an effect."""
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.decisions.decision import (
+    ENTRY_DIFFERS,
+    ENTRY_MISSING,
+    LOG_OUTDATED,
+    OpenDecision,
+)
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.arrival import arrivals, why_not_chosen
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.tools.consequences.consequence import Consequence, find_consequence
+
+_REFUSALS_BY_LOGS = (LOG_OUTDATED, ENTRY_MISSING, ENTRY_DIFFERS)
 
 
 def why_not_posed(session: Session, question: DecisionQuestion, answer: Answer) -> str:
@@ -15,15 +23,21 @@ def why_not_posed(session: Session, question: DecisionQuestion, answer: Answer) 
     return why_not_chosen(found, question, "cause it with {do}")
 
 
-def missing_consequence(session: Session, answer: Answer) -> str:
-    """If the most tempting wrong answer to a decision has no effect, return a message for the author."""
+def tempting_consequence(session: Session, answer: Answer) -> Consequence | None:
+    """Return what the most tempting wrong answer to a decision causes. Other questions have no consequence."""
     decision = answer.decision
-    if decision is None:
-        return ""
+    if decision is None or (given := other_answer(decision)) is None:
+        return None
+    return result_of(find_consequence(session.checker, answer.asked_at, decision, given))
+
+
+def decision_warning(decision: OpenDecision, found: Consequence | None) -> str:
+    """Return a message for the author if students cannot decide, or if a wrong answer has no effect."""
     given = other_answer(decision)
-    if given is None:
+    if given is None or found is None:
         return "every answer to this decision is right; ask about another message"
-    found = result_of(find_consequence(session.checker, answer.asked_at, decision, given))
+    if "log_checks" in decision.untaught and decision.case in _REFUSALS_BY_LOGS:
+        return "the logs decide this question; add “show: log_checks” to the step's “{watch}”"
     if found.kind != "none":
         return ""
     return (

@@ -3,7 +3,11 @@
 import re
 from collections.abc import Iterator
 
-from raftviz.teaching.lessons.authoring.decision_checks import missing_consequence
+from raftviz.teaching.lessons.authoring.decision_checks import (
+    decision_warning,
+    tempting_consequence,
+)
+from raftviz.teaching.lessons.authoring.early_words import LaterWords
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_length import (
     estimated_minutes,
@@ -27,19 +31,25 @@ _MOST_STEPS, _MOST_MINUTES = 12, 15
 
 def find_warnings(lesson: Lesson) -> list[LessonFault]:
     """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
-    found = [*_step_warnings(lesson), *_reveal_warnings(lesson)]
+    later = LaterWords(lesson)
+    found = [*_step_warnings(lesson), *_reveal_warnings(lesson, later)]
+    found += *later.in_texts(), *later.in_pictures()
     if not lesson.is_challenge:
         found += _size_warnings(lesson)
     return sorted(found, key=lambda fault: fault.line)
 
 
-def _reveal_warnings(lesson: Lesson) -> Iterator[LessonFault]:
+def _reveal_warnings(lesson: Lesson, later: LaterWords) -> Iterator[LessonFault]:
     run = LessonRun(lesson)
     for part in walk(run, range(len(lesson.steps))):
         if answer := part.answer:
-            late = late_stop(run.session.history, answer)
-            if message := late or missing_consequence(run.session, answer):
+            message = late_stop(run.session.history, answer)
+            found = tempting_consequence(run.session, answer)
+            if answer.decision and not message:
+                message = decision_warning(answer.decision, found)
+            if message:
                 yield LessonFault(answer.question.line, message)
+            yield from later.in_feedback(answer, found)
 
 
 def _size_warnings(lesson: Lesson) -> Iterator[LessonFault]:

@@ -184,7 +184,7 @@ def _details_of(head: FrontMatter) -> DetailChange:
         key: (head.words(key, "").strip("[]"), head.line_of(key)) for key in ("show", "hide")
     }
     own = read_details(settings, lambda message, line: ScriptError(message, line, 1))
-    return DetailChange(USUAL_DETAILS).then(own)
+    return DetailChange(USUAL_DETAILS, postponed=own.hidden).then(own)
 
 
 @attrs.define

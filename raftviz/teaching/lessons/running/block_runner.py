@@ -1,5 +1,7 @@
 """Process the blocks of a step in order, and perform the actions that they contain."""
 
+import attrs
+
 from raftviz.core.scenario.runner import Failure
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.moves import rests
@@ -100,6 +102,8 @@ class BlockRunner:
         # A slide has already found the decision in its own run.
         arrival = None if question.decision else find_arrival(session.history, start, question)
         if arrival and (decision := arrival.decision_for(question)):
+            # Each decision depends on terms, so it names them even if the step hides them.
+            decision = attrs.evolve(decision, untaught=step.step.details.untaught - {"terms"})
             question = question.posed(decision, len(session.moment.servers))
             self.run_to(*arrival.on_its_way(start))
         step.posed[step.block_index] = question

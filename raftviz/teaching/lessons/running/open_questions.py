@@ -71,7 +71,7 @@ def staging_of(
                 stop_of(history, answer) or answer.count, compared_entries(answer.decision)
             )
             for answer in progress.answers.values()
-            if answer.decision
+            if answer.decision and "log_checks" not in answer.decision.untaught
         ),
     )
 

@@ -32,6 +32,7 @@ _FIELDS: dict[Detail, tuple[str, ...]] = {
     "commits": ("commit_index", "last_applied", "leader_commit"),
     "commit_index": ("commit_index", "last_applied"),
     "indexes": ("next_index",),
+    "log_checks": ("prev_log_index", "prev_log_term", "last_log_index", "last_log_term"),
     "values": ("machine",),
     "other_servers": ("holders",),
 }

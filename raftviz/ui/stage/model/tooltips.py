@@ -237,9 +237,11 @@ def _message_lines(flight: Flight, moment: Moment) -> Iterator[Text]:
 
 
 def _is_hidden(field: str, moment: Moment) -> bool:
-    """Return whether a field of a message would tell a role or a commit that an author hides."""
+    """Return whether a field of a message would tell a role, a commit or a comparison that an author hides."""
     if field.startswith(("leader", "candidate")) and not moment.secrecy.shows("roles"):
         return True
+    if field.startswith(("prev_log", "last_log")):
+        return not moment.secrecy.may_add("log_checks")
     return field == "leader_commit" and not moment.secrecy.shows_sent_commits
 
 

@@ -13,7 +13,7 @@ COLUMNS = {
     "commits given": Secrecy(given=frozenset({"commits"})),
     "commits hidden": of_slide(USUAL_DETAILS, DetailChange(hidden=frozenset({"commits"}))),
     "terms hidden": WITHOUT_TERMS,
-    "terms not taught": attrs.evolve(WITHOUT_TERMS, precedes_terms=True),
+    "terms not taught": attrs.evolve(WITHOUT_TERMS, untaught=frozenset({"terms"})),
 }
 
 

@@ -40,7 +40,7 @@ SIZES = (
 )
 
 SECRETS = {
-    "terms": (Secrecy(precedes_terms=True), r"term|^t\d"),
+    "terms": (Secrecy(untaught=frozenset({"terms"})), r"term|^t\d"),
     "roles": (
         NO_SECRETS.without({"roles"}),
         r"wins|steps down|^starts term|failed elect|follower|candidate|ask S",

@@ -178,7 +178,7 @@ def test_a_question_hides_the_reasons(view: DiagramView) -> None:
 
 
 def test_no_words_name_a_hidden_term(view: DiagramView) -> None:
-    end = attrs.evolve(election().end, secrecy=Secrecy(precedes_terms=True))
+    end = attrs.evolve(election().end, secrecy=Secrecy(untaught=frozenset({"terms"})))
     view.show_scopes([DiagramScope(end)])
     assert "term" not in reasons(view) + sheet_description(view.sheet)
 

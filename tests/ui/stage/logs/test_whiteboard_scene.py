@@ -161,7 +161,7 @@ def test_a_lesson_can_hide_who_knows_of_a_commit():
 
 def test_a_wipe_is_told_by_its_result_without_terms():
     session = board(f"{WRITTEN}; crash S1; whiteboard off; wipe S1")
-    session.spoilers.of_story = lambda: Secrecy(precedes_terms=True)
+    session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
     assert sentence(session) == "S1 lost all data on its disk."
 
 

@@ -114,7 +114,8 @@ def test_terms_and_votes_are_shown_from_the_normal_level_on(secrecy: Secrecy, is
 
 def test_a_lesson_without_terms_shows_no_terms_at_the_normal_level() -> None:
     assert {
-        state.term_text for state in state_of(led_by(), Secrecy(precedes_terms=True)).servers
+        state.term_text
+        for state in state_of(led_by(), Secrecy(untaught=frozenset({"terms"}))).servers
     } == {""}
 
 

@@ -70,7 +70,10 @@ def test_a_question_before_terms_keeps_the_tickets_as_they_were():
     moment = board(moves, f"{SEATS}\nvariant ack_before_commit").moment
     before, asked = (
         stage_state(attrs.evolve(moment, secrecy=secrecy)).harm.receipts
-        for secrecy in (Secrecy(precedes_terms=True), Secrecy(precedes_terms=True).only_facts)
+        for secrecy in (
+            Secrecy(untaught=frozenset({"terms"})),
+            Secrecy(untaught=frozenset({"terms"})).only_facts,
+        )
     )
     assert [ticket.passenger for ticket in asked] == ["Ann", "Bob"]
     assert asked == before

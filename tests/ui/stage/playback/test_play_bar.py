@@ -130,7 +130,7 @@ def test_an_open_question_hides_later_terms_and_marks(
 
 
 @pytest.mark.parametrize(
-    "secrecy", [Secrecy(precedes_terms=True), NO_SECRETS.seen_from(Viewpoint(3, 0))]
+    "secrecy", [Secrecy(untaught=frozenset({"terms"})), NO_SECRETS.seen_from(Viewpoint(3, 0))]
 )
 def test_the_track_has_one_color_while_terms_are_hidden(
     slider: TimeSlider, secrecy: Secrecy, monkeypatch: pytest.MonkeyPatch

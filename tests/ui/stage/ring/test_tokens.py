@@ -163,7 +163,9 @@ def test_a_message_that_waits_for_the_disk_is_not_on_the_wire():
     assert not picture(seen).messages
 
 
-@pytest.mark.parametrize("secrecy", [Secrecy(precedes_terms=True), Secrecy(details=BASIC_DETAILS)])
+@pytest.mark.parametrize(
+    "secrecy", [Secrecy(untaught=frozenset({"terms"})), Secrecy(details=BASIC_DETAILS)]
+)
 def test_no_message_names_a_hidden_term(secrecy):
     seen = played("cluster 3 seed=1\nserver S2 term=5\ntimeout S1\nrun 40ms").world
     moments = [attrs.evolve(moment, secrecy=secrecy) for moment in every_moment(seen)]

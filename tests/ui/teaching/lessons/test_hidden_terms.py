@@ -28,7 +28,7 @@ def terms_in(*texts: str) -> list[str]:
 def session() -> Session:
     session = Session.of_scenario(parse_scenario(RUN))
     session.go_to_end()
-    session.spoilers.of_story = lambda: Secrecy(precedes_terms=True)
+    session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
     return session
 
 
@@ -108,7 +108,7 @@ def compared(shared_window):
     """Return a window that compares the ends of two branches with different terms."""
     session = Session.of_scenario(parse_scenario(TWO_BRANCHES))
     session.go_to_end()
-    session.spoilers.of_story = lambda: Secrecy(precedes_terms=True)
+    session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
     window = shared_window.open(session).window
     other = next(branch for branch in session.history.visible if branch is not session.branch)
     window.controller.comparing.start(other)

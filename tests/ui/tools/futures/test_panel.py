@@ -263,7 +263,7 @@ def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> No
 
 def test_each_violated_property_has_a_row_while_its_name_is_hidden(shared_window) -> None:
     person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
-    person.session.spoilers.of_story = lambda: Secrecy(precedes_terms=True)
+    person.session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
     simulate(view)
     assert len(bars(view, SectionKind.VIOLATIONS)) == len(view.inquiry.summaries[0].violations) > 1
 

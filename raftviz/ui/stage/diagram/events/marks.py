@@ -78,7 +78,8 @@ class MarkMaker:
 
     def __init__(self, scope: DiagramScope) -> None:
         self._scope, self._end, self._shown = scope, scope.end, shown_kinds(scope.end)
-        if scope.other_end and not scope.end.secrecy.hides_conclusions:
+        secrecy = scope.end.secrecy
+        if scope.other_end and not (secrecy.hides_conclusions or "commits" in secrecy.untaught):
             self._shown.add(Kind.COMMIT)  # The sentences of a story name each commit of a leader.
         self.clients = ClientNotes(scope)
 

@@ -98,7 +98,9 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
             check = None if rests(moment) else check_in(moment.branch, last_step(moment).count - 1)
     elif 0 <= subject.number < moment.count:
         records, check = [moment.branch[subject.number]], check_in(moment.branch, subject.number)
-    if check and (check.is_usual or moment.secrecy.precedes_terms or moment.hides_bug):
+    if check and (
+        check.is_usual or moment.secrecy.untaught & {"terms", "log_checks"} or moment.hides_bug
+    ):
         check = None
     if subject.named_indexes is not None and not subject.is_outlined:
         check = None  # In free play, a card tells a check only while its event is the present one.

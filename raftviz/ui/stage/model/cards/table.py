@@ -32,7 +32,12 @@ from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy.rules import Viewpoint
-from raftviz.core.sim.secrecy.viewpoint import asked_flight, has_confirmed, named_index
+from raftviz.core.sim.secrecy.viewpoint import (
+    asked_flight,
+    has_confirmed,
+    is_without_logs,
+    named_index,
+)
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Log
@@ -333,7 +338,9 @@ def logs_table(
         has_sessions=bool(title)
         and ("sessions" in details or any(row.body.skipped for row in rows)),
         receipts=_receipts(state) if _shows_receipts(state) else (),
-        selected_check=check_of(request, hosts[request.target]) if request else None,
+        selected_check=check_of(request, hosts[request.target])
+        if request and "log_checks" in state.details
+        else None,
         faults="   ·   ".join(_faults(state)),
         bug_words=state.setting.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
@@ -374,7 +381,9 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     flight = asked_flight(state.moment)
     sender = flight.source if flight and flight.source in hosts else 0
     named = named_index(flight) if flight else None
-    counts = named is None and not isinstance(me.role, Follower)
+    counts, first = named is None and not isinstance(me.role, Follower), named or 0
+    if is_without_logs(state.moment.secrecy):
+        counts, first = False, first + 1
     rows = []
     for server in hosts if counts else dict.fromkeys(filter(None, (sender, you))):
         host = hosts[server]
@@ -383,7 +392,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
             changes = changes_in_request(state.moment, flight)
         else:
             changes = changes_in_log(state.moment, host)
-        body = RowBody(log, first=named or 0, naming=state.moment.naming, changes=changes)
+        body = RowBody(log, first=first, naming=state.moment.naming, changes=changes)
         pointers: Pointers = ()
         if server == you:
             has_commits = state.moment.secrecy.shows_own_commits

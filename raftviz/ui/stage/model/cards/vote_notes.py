@@ -34,7 +34,8 @@ def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
     else:
         verdict = "✗ refused" if is_past else "✗ refuses"
     # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
-    is_early = answer.is_granted and not moment.secrecy.may_add("commits")
+    is_taught = moment.secrecy.may_add("commits") and moment.secrecy.may_add("log_checks")
+    is_early = answer.is_granted and not is_taught
     if is_early or not moment.secrecy.shows_terms or moment.branch[answer.number].has(DECIDED):
         return (f"{verdict} {candidate}",)
     return f"{verdict} {candidate}", *_reason_lines(state, answer, is_past=is_past)
