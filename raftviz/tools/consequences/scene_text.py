@@ -7,7 +7,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.core.sim.secrecy.sources import of_beginner
 from raftviz.raft.addresses import name
 from raftviz.raft.sentences import Phrase
 
@@ -43,9 +43,9 @@ def scene_text(
         case acts.Whiteboard() | None:
             opening = clock_words(before, after)
             if answers:
-                times = f"{answers} more times" if answers > 1 else "again"
-                opening += f", and you decide the same way {times}"
-    after = attrs.evolve(after, secrecy=Secrecy(untaught=decision.untaught))
+                # The diagram omits retries that change nothing, so a count would contradict it.
+                opening += ", and you decide the same way again"
+    after = attrs.evolve(after, secrecy=of_beginner(decision.untaught))
     return move_text(
         before, after, is_decisive=is_decisive, opening=opening, you=decision.server.id
     )

@@ -491,7 +491,7 @@ def is_kept(run, words):
     return agree(run) and bool(run.confirmers(words))
 
 
-@says("No server executes a conflicting entry")
+@says("No server executes a different entry")
 def agree(run):
     entries = {entry for server in run.servers for entry in run.committed(server, ever=True)}
     return len(entries) == len({entry.index for entry in entries})

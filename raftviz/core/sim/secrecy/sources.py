@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
 from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase, Secrecy
+from raftviz.raft.sentences import Ideas
 
 
 def of_step(
@@ -57,6 +58,11 @@ def of_slide(
         return base
     withheld = base.withheld | change.hidden
     return attrs.evolve(base, withheld=withheld, needs=base.needs | needs)
+
+
+def of_beginner(untaught: Ideas) -> Secrecy:
+    """Return the secrecy of sentences that keep no secret, but do without these ideas."""
+    return Secrecy(untaught=untaught)
 
 
 def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:

@@ -11,6 +11,7 @@ INPUTS = {"phase", "details", "given", "withheld", "introduced", "needs"}
 SOURCES = {
     "secrecy_of", "without_answers", "of_lesson", "of_step", "of_slide", "of_story", "NO_SECRETS",
     "OPEN_QUESTION", "only_facts", "before_answer", "with_open_question", "with_results", "in_detour",
+    "of_beginner",
 }  # fmt: skip
 """The names that give a secrecy, besides those that end with this word."""
 
