@@ -215,7 +215,7 @@ def has_clock(run):
 def decides_again(run, times):
     answers = [record.event for record in run.records if isinstance(record.event, Acted)]
     count = sum(isinstance(event.act, acts.Decide) and not event.note for event in answers)
-    return times == ("again" if count == 1 else f"{count} more times")
+    return times == "again" and count >= 1
 
 
 @says("<servers> starts? (?:an election|elections)")

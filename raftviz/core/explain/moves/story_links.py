@@ -28,6 +28,10 @@ _SEEMS_EQUAL = (
     "{me} {confirms|confirm} {sent} but {keeps|keep} {kept}, "
     "because both have index {index} and term {term}"
 )
+_IS_MISTAKEN = (
+    "{me} {mistakes|mistake} {sent} for {kept}, because both have the same place and term"
+)
+"""``_SEEMS_EQUAL`` for students who do not know how logs are compared."""
 _GOES_BACK = "after each rejection, {me} {sends|send} earlier entries"
 _IN_SNAPSHOT = (
     "{me} {confirms|confirm} {sent} without comparing it, "
@@ -119,9 +123,12 @@ def _false_confirmations(before: Moment, after: Moment) -> Iterator[tuple[int, C
                 yield number, Clause((flight.source,), _GOES_BACK)
             yield number, Clause(follower, _IN_SNAPSHOT, values)
         elif old.term_at(sent.index) == sent.term:
-            kept = entry_words(old[sent.index])
-            yield number, Clause(follower, _SEEMS_EQUAL, {**values, "kept": kept})
-            yield number, finished(ONLY_IF_BROKEN)
+            values["kept"] = entry_words(old[sent.index])
+            if "log_checks" in after.secrecy.untaught:
+                yield number, Clause(follower, _IS_MISTAKEN, values)
+            else:
+                yield number, Clause(follower, _SEEMS_EQUAL, values)
+                yield number, finished(ONLY_IF_BROKEN)
 
 
 def _has_rival(log: Log, entry: Entry) -> bool:
