@@ -1,4 +1,4 @@
-"""The badge that names the enabled bugs. It stands below the ring, or else below the cards."""
+"""The badge that names the enabled bugs. It stands below the ring or the diagram, or else below the cards."""
 
 from functools import lru_cache
 from textwrap import wrap

@@ -106,6 +106,14 @@ def badge_words(on: tuple[str, ...], *, are_named: bool) -> tuple[str, ...]:
     return (*dict.fromkeys([whole, *shorter]), number)
 
 
+WRONG_RULE, CHANGED_RULE = "Not Raft: a wrong rule", "Not Raft: a changed rule"
+
+
+def lesson_badge(moment: Moment) -> str:
+    """Return the text of the badge in a lesson, whose students need not know the word “bug”."""
+    return WRONG_RULE if _noun(moment.named_variants) == "bug" else CHANGED_RULE
+
+
 ALL_SERVERS = "all servers"
 
 

@@ -125,7 +125,9 @@ def uses_rules(lesson: Lesson, step: LessonStep) -> bool:
 
 
 def has_mentioned_bugs(lesson: Lesson, number: int) -> bool:
-    """Return whether the lesson speaks of a bug before the step with the index ``number``."""
+    """Return whether the lesson speaks of a bug before the step with this index, or asks for the badge."""
+    if "bugs" in lesson.steps[number].details.shown:
+        return True
     return any(Need("bug_badge") in step.needs for step in lesson.steps[:number])
 
 

@@ -18,7 +18,7 @@ from raftviz.core.explain.findings.election import ShownElection, shown_election
 from raftviz.core.explain.findings.receipts import rival_receipts, with_torn_tickets
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
-from raftviz.core.explain.wordings.bug_text import badge_words
+from raftviz.core.explain.wordings.bug_text import badge_words, lesson_badge
 from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.properties.losses import lost_bookings
 from raftviz.core.properties.properties import Violation
@@ -143,10 +143,11 @@ class StageState:
 
 
 def quieted(state: StageState) -> StageState:
-    """Return the state for a lesson, whose column tells events and bugs. The badge only counts the bugs."""
+    """Return the state for a lesson, whose column tells events and bugs. Only an author adds their titles."""
     secrecy, badge = state.moment.secrecy, state.setting.bug_words
-    if badge and not (secrecy.features("bugs") or state.kept.has(("bugs",))):
-        badge = badge[-1:]
+    if badge and not state.kept.has(("bugs",)):
+        titles = badge[:-1] if secrecy.features("bugs") else ()
+        badge = *titles, lesson_badge(state.moment)
     return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=badge, is_quiet=True))
 
 

@@ -6,7 +6,10 @@ from PySide6.QtCore import Qt
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import Drawing
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.bug_badge import BADGE_LINE, RulesMark, draw_rules_mark, rules_mark
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, SLIDE_FONT_PX
 from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
@@ -19,6 +22,8 @@ class StagedDiagramView(DiagramView):
     def __init__(self, theme: Theme) -> None:
         super().__init__(theme)
         self.empty_text = ""
+        self.bug_words: tuple[str, ...] = ()
+        """The texts for the badge of the covered ring."""
         self._violations: tuple[Violation, ...] = ()
         self._growing = lru_cache(maxsize=1)(GrowingDiagram)
 
@@ -38,3 +43,17 @@ class StagedDiagramView(DiagramView):
         """The diagram in the widget's present size."""
         growing = self._growing(self.width(), self._row_top, self.font().family(), self._sizes.font)
         return growing.sheet_at(self._present, self._violations) if self._present else None
+
+    @property
+    def badge(self) -> RulesMark | None:
+        """The badge, in the same corner as on the ring. It gives way to the reason for a selected event."""
+        font = self._sizes.font
+        high = (0.6 + BADGE_LINE) * font
+        room = Box(0, self.height() - high, self.width(), high - 2).grown(-5, 0)
+        return None if self.selected else rules_mark(room, font, self.bug_words)
+
+    def _row_drawing(self, margin: int) -> Drawing:
+        yield from super()._row_drawing(margin)
+        if badge := self.badge:
+            center = badge.box.at(0.5, 0.5)
+            yield from draw_rules_mark(badge, self._theme, self._sizes.typeface, center)

@@ -114,6 +114,19 @@ class OnlyTheColumnSpeaks(WalkCheck):
         return sentences_outside_column(self.window)
 
 
+class WrongRuleIsAnnounced(WalkCheck):
+    """In cases and bug hunts, the wrong rule is the question. A challenge can state it above its moves."""
+
+    def at_rest(self, _picture):
+        lesson, stage = self.walk.lesson, self.window.stage
+        if lesson.hides_bug or lesson.wrong_rule or not stage.isVisible():
+            return
+        moment, step = stage._state.moment, self.window.lessons.run.current.step
+        is_asked = step.predictions and "bugs" in moment.secrecy.withheld_by_step
+        if moment.variants and not (stage._state.setting.bug_words or is_asked):
+            yield "no badge tells of the wrong rule: write “show: bugs” in the front matter, and do not hide “bugs”"
+
+
 class EachTextIsRead(WalkCheck):
     """On the direct way, each paragraph and each explanation is unfolded at some rest."""
 
@@ -165,6 +178,7 @@ CHECKS = (
     StageKeepsItsSize,
     MainButtonStays,
     OnlyTheColumnSpeaks,
+    WrongRuleIsAnnounced,
     EachTextIsRead,
     StepNeedsAtMostOneContinue,
     AllStepsAreStored,
