@@ -25,7 +25,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation
-from raftviz.raft.sentences import Phrase
+from raftviz.raft.sentences import Idea, Phrase
 
 ARROW, CHANGED = "→ ", "unlike Raft: "
 MARKS = {True: "✓ ", False: "✗ ", None: ""}
@@ -47,6 +47,15 @@ _CHECKED_IN_WORDS = (
     extensions.IGNORE_VOTE_REQUEST,
 )
 """The headlines of these reasons already have all values of their checks."""
+
+_RULES_OF_IDEAS: dict[Idea, tuple[str, ...]] = {
+    "log_checks": ("last_log", "log_is_up_to_date", "prev_log_term", "entries_match"),
+    "commits": (
+        "keeps_committed", "commit_index_from", "replicated_index", "leader_commit_index",
+        "may_answer", "execute",
+    ),
+}  # fmt: skip
+"""The rules whose steps are omitted until a lesson has introduced an idea."""
 
 _READ_RESULTS = (
     extensions.ANSWER_READS,
@@ -118,7 +127,8 @@ def decision_at(moment: Moment, headline_reason: why.Reason | None = None) -> De
     replay = None if hides_steps(moment) else replay_decision(moment)
     if replay is None:
         return None
-    steps = list(_steps(replay, moment))
+    later = {rule for idea in moment.secrecy.untaught for rule in _RULES_OF_IDEAS.get(idea, ())}
+    steps = [step for step in _steps(replay, moment) if step.rule not in later]
     if not steps:
         return None
     results = [because for because in replay.because if because.reason.id in RESULT_WORDS]

@@ -190,6 +190,8 @@ def test_the_height_of_a_step_includes_the_facts_of_a_decision():
 def endings_of(window, lesson_name, step, answer):
     assert window.lessons.open(lesson_name)
     window.lessons.steps.go(step - 1)
+    while window.lessons.run.play_action():
+        window.lessons.active.update()
     return compare_endings(window, answer).endings
 
 
