@@ -144,8 +144,10 @@ def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
     text, size = short_terms(f"t{look.term}") if look.has_term else "", look.sizes[1]
     if look.serial and look.text:
         both = f"{text} {look.serial}".strip()
-        has_room = room.h >= 2.2 * size and typeface.width(both, size) <= room.w
+        has_room = room.h >= 2.2 * size and typeface.width(f" {both} ", size) <= room.w
         text = both if has_room else look.serial
+        if typeface.width(text, size) > room.w:  # A booking has its client's name in the next line.
+            text = text.removeprefix(look.text)
     elif typeface.width(text, size) > room.w:
         text = text[1:]
     return text if typeface.width(text, size) <= room.w else ""

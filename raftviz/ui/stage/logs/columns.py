@@ -8,7 +8,9 @@ from typing import NamedTuple
 import msgspec
 
 from raftviz.core.explain.findings.member_changes import MemberChange
-from raftviz.raft.log import Log
+from raftviz.core.sim.secrecy.viewpoint import PREVIOUS
+from raftviz.raft.log import Entry, Log
+from raftviz.raft.state_machine import session_limit
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
@@ -93,13 +95,43 @@ def columns_for(
         if spare > _THINNEST * room.size:
             kept[index] = min(max(wanted.pop(index), mark), spare)
             free -= kept[index]
-    most = _width_limit(room, wanted.values(), free)
+    kept |= _shrunk_widths(room, logs, wanted, free)
     columns, x = [], room.left
     for first, end, wide, is_fold in parts:
-        given = wide if is_fold else kept.get(first) or min(wanted[first], most)
+        given = wide if is_fold else kept[first]
         columns.append(Column(first, end, x, floor(given), is_fold))
         x += columns[-1].w
     return tuple(columns)
+
+
+def _shrunk_widths(
+    room: ColumnRoom, logs: tuple[Log, ...], wanted: dict[int, float], free: float
+) -> dict[int, float]:
+    """Return widths that fit. A registration keeps its word, if the other columns then keep their names."""
+    most = _width_limit(room, wanted.values(), free)
+    for index, wide in wanted.items():
+        word = _registration_width(logs, index, room.size) if wide > most else 0
+        if most < word <= free - (len(wanted) - 1) * _NAMED * room.size:
+            others = {other: width for other, width in wanted.items() if other != index}
+            return {index: word} | _shrunk_widths(room, logs, others, free - word)
+    return {index: min(wide, most) for index, wide in wanted.items()}
+
+
+def _entries_at(logs: tuple[Log, ...], index: int) -> list[Entry]:
+    return [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
+
+
+def _registration_width(logs: tuple[Log, ...], index: int, size: int) -> float:
+    """Return the width of a client's registration, whose word must not be cut, or 0 for other entries."""
+    for entry in _entries_at(logs, index):
+        if entry.command and session_limit(entry.command.text):
+            return text_width(tile_text(entry), size) + 5
+    return 0
+
+
+def column_text(entry: Entry) -> str:
+    """Return the text of a tile in a card. A request only names the entry before its own ones."""
+    return f"after {entry.index}" if entry.command is PREVIOUS else tile_text(entry)
 
 
 def _marked_width(
@@ -126,10 +158,11 @@ def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> fl
 
 def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
     """Return the width of a column. Only a long text asks for more than the usual width."""
-    entries = [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
+    entries = _entries_at(logs, index)
     texts = [tile_text(entry) for entry in entries if entry.command]
-    # The spaces keep a sign away from the border.
-    texts += [f" {change.labels[0]} " for change in room.changes if change.entry_index == index]
+    # The spaces keep a text away from the border, which is thick around a harm.
+    texts += [f"  {change.labels[0]}  " for change in room.changes if change.entry_index == index]
+    texts += [f" {column_text(entry)} " for entry in entries if entry.command is PREVIOUS]
     widths = [text_width(text, room.size) + 5 for text in texts]
     return min(ceil(max([room.tight, *widths])), _WIDEST * room.size) + room.term
 

@@ -47,7 +47,7 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield Figure(contour, outline)
         case pieces.AnswerLook(mark):
             inner = box.grown(-BADGE, -BADGE)
-            yield from answer_ring(inner, mark, theme, corner_of(inner))
+            yield from answer_ring(inner, mark, theme, min(corner_of(inner), 10))
         case pieces.BadgeLook(words, size):
             yield from draw_rules_mark(
                 RulesMark(words, box, size), theme, typeface, box.at(0.5, 0.5)

@@ -88,6 +88,8 @@ def answer_marks(
         box = box_of(picked, table, grid)
         if isinstance(picked, PickedEntry) and picked.server == table.you:
             box = grid.cell(picked.index, table.place_of(picked.server))
+        elif isinstance(picked, PickedServer) and box:
+            box = grid.card(table.place_of(picked.id)).grown(-2, -2)
         box = box or fold_of(picked, table, grid)
         if box and picked == pointed:
             rings.append(Piece(SUBJECT, box.grown(2 * OUTLINE, 2 * OUTLINE)))

@@ -15,7 +15,7 @@ from raftviz.ui.base.theme.entry_tile import (
 )
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.stage.logs.columns import Column
+from raftviz.ui.stage.logs.columns import Column, column_text
 from raftviz.ui.stage.logs.grid import LogGrid, RowShape
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
@@ -68,10 +68,9 @@ def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Pi
                 yield Piece(BlockLook(("?",), shape.size), box, entry)
                 continue
             has_text = not has_term or (marks.has_commands and box.w >= 2.4 * shape.small)
-            text = f"after {index}" if entry.command is PREVIOUS else tile_text(entry)
             look = TileLook(
                 entry.term,
-                text if has_text else "",
+                column_text(entry) if has_text else "",
                 (shape.size, shape.small if has_text else shape.size),
                 has_term,
                 is_no_op=has_text and entry.content is None,

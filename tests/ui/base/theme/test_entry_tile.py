@@ -6,6 +6,7 @@ from PySide6.QtGui import QImage, QPainter
 from raftviz.ui.base.theme.entry_tile import TileLook, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 
 SIZES = [(46, 24), (32, 32), (52, 46)]
@@ -29,6 +30,14 @@ def test_entries_and_their_states_look_different(size):
     looks += TileLook(1, "x=1"), TileLook(1 + len(LIGHT.terms), "x=1"), TileLook(1, is_no_op=True)
     images = [painted(look, size) for look in looks]
     assert len({bytes(image.constBits()) for image in images}) == len(images)
+
+
+@pytest.mark.parametrize(("widest", "shown"), [("t1 Bob·2", "Bob·2"), ("Bob", "·2")])
+def test_a_narrow_tile_keeps_its_serial_number_away_from_its_border(qapp, widest, shown):
+    typeface = QtTypeface(qapp.font().family())
+    box = Box(0, 0, typeface.width(widest, 12) + 2, 46)
+    parts = tile(box, TileLook(1, "Bob", serial="Bob·2"), LIGHT, typeface)
+    assert shown in [part.text for part in parts if isinstance(part, Label)]
 
 
 @pytest.mark.parametrize("size", SIZES)

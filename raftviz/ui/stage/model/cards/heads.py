@@ -56,7 +56,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         0 if shown.term_text == "?" else shown.term,
         shown.term_text,
         _vote_words(moment, host),
-        ", ".join(filter(None, (you, shown.label))),
+        ", ".join(filter(None, dict.fromkeys((you, shown.label)))),
         host.status is CRASHED,
         host.id in state.harm.servers,
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,

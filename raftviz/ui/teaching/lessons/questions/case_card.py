@@ -4,6 +4,7 @@ The card keeps no selection of its own. The selected move is the one that the st
 """
 
 from functools import partial
+from itertools import accumulate
 
 from PySide6.QtCore import QRect, QSize, Qt
 from PySide6.QtGui import QColor
@@ -52,7 +53,7 @@ class MoveList(QTreeWidget):
         self.setHeaderHidden(True)
         self.setRootIsDecorated(False)
         self.setWordWrap(True)
-        self.setVerticalScrollMode(self.ScrollMode.ScrollPerPixel)
+        self.setVerticalScrollMode(self.ScrollMode.ScrollPerItem)
         self.setAllColumnsShowFocus(True)
         self.setFont(changed_font(self.font(), READING_SCALE))
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -90,7 +91,8 @@ class MoveList(QTreeWidget):
         for row, height in zip(self.rows, heights, strict=True):
             row.setSizeHint(1, QSize(0, height))
         least = sum(heights[:_FEWEST_ROWS])
-        self.setFixedHeight(frame + min(sum(heights), max(least, room.height() - frame)))
+        whole_rows = (end for end in accumulate(heights) if end <= room.height() - frame)
+        self.setFixedHeight(frame + max([least, *whole_rows]))
         self.scrollTo(self.currentIndex())
 
 
