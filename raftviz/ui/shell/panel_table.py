@@ -73,7 +73,20 @@ def _selection(context: AppContext) -> View:
     from raftviz.ui.shell.context_menu import show_all_actions
 
     view = SelectionView(context)
-    view.page.actions_row.more_wanted.connect(lambda at: show_all_actions(context, at))
+    row, lessons = view.page.actions_row, context.get(LessonController)
+    row.more_wanted.connect(lambda at: show_all_actions(context, at))
+
+    def follow_lesson() -> None:
+        if (run := lessons.run) and lessons.active.view.is_focused:
+            from raftviz.teaching.lessons.model.step_needs import unneeded_offers
+
+            row.omit(unneeded_offers(run.lesson, run.current.step))
+        else:
+            row.omit(frozenset())
+
+    lessons.changed.connect(follow_lesson)
+    lessons.active.view.focus_changed.connect(follow_lesson)
+    follow_lesson()
     return view
 
 

@@ -71,13 +71,16 @@ class OfferRow(SteadyRow):
     def _show_buttons(self) -> None:
         self._offers = self._controller.offers[:_POSITIONS]
         for button, offer in zip_longest(self._of_offers, self._offers):
-            is_shown = offer is not None and offer.has_button and not offer.obstacle
+            is_shown = offer is not None and self._has_button(offer) and not offer.obstacle
             if is_shown:
                 button.setObjectName(offer.id)
                 button.setText(literal(offer.label))
                 button.setToolTip(self._tooltip(offer))
             button.setVisible(is_shown)
         self.more.setVisible(bool(self._offers))
+
+    def _has_button(self, offer: Offer) -> bool:
+        return offer.has_button
 
     def _tooltip(self, offer: Offer) -> str:
         return offer.title

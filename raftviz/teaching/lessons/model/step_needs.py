@@ -38,6 +38,35 @@ _USUAL_TOOLS = ("partition", "heal", "type-request", "load")
 _MOVE_TOOLS = {"partition": acts.Partition.word, "heal": acts.Heal.word}
 """The tools for the moves that have no button on a card, and the permissions that they need."""
 
+_RARE_OFFERS: dict[str, tuple[type[acts.Action], ...]] = {
+    "read-from": (),
+    "compact": (acts.Compact,),
+    "add-member": (acts.ChangeMembers,),
+    "remove-member": (acts.ChangeMembers, acts.SetLearners),
+    "pause-server": (acts.Pause,),
+    "take-over": (acts.Decide,),
+    "send": (acts.ExchangeMove,),
+    "receive": (acts.ExchangeMove,),
+    "mishaps": (),
+}
+"""The buttons of a selected server that only some steps need, and their actions."""
+
+
+def _solution_actions(step: LessonStep) -> list[acts.Action]:
+    solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
+    return [statement.act for statement in solution if isinstance(statement, ActionStatement)]
+
+
+def unneeded_offers(lesson: Lesson, step: LessonStep) -> frozenset[str]:
+    """Return the ids of the rare offers of a server that a step neither names nor uses in its solution."""
+    done = _solution_actions(step)
+    if _student_chooses(lesson) or (step.tasks and not step.all(Solution)):
+        return frozenset()
+    needed = {id_ for id_, kinds in _RARE_OFFERS.items() for act in done if isinstance(act, kinds)}
+    if needs_mishaps(lesson, step):
+        needed.add("mishaps")
+    return frozenset(_RARE_OFFERS).difference(needed, tools_of(lesson, step))
+
 
 def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
     """Return the ids of the commands that a step names or that its solution uses.
@@ -53,11 +82,7 @@ def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
         if lesson.lists_moves:
             usual = {id_ for id_, word in _MOVE_TOOLS.items() if allows(word)}
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
-    solution = [
-        statement.statement for block in step.all(Solution) for statement in block.statements
-    ]
-    done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
-    used = {id_ for act in done for id_ in _tools_for(act)}
+    used = {id_ for act in _solution_actions(step) for id_ in _tools_for(act)}
     if "add-server" in used:
         used.discard("add-member")  # *Add a server* also makes the server a member.
     if "roles" in step.details.hidden:
@@ -77,16 +102,14 @@ def needs_mishaps(lesson: Lesson, step: LessonStep) -> bool:
     """Return whether the moves of the whiteboard have the arrow that loses or holds a message."""
     if lesson.rules and not lesson.rules.allows(MISHAP):
         return False
-    solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
-    done = (statement.act for statement in solution if isinstance(statement, ActionStatement))
+    done = _solution_actions(step)
     is_used = any(isinstance(act, acts.ExchangeMove) and act.reach.mishap for act in done)
     return bool(step.tasks) and (is_used or _student_chooses(lesson))
 
 
 def only_reads(lesson: Lesson, step: LessonStep) -> bool:
     """Return whether *Read* alone solves a step, so that the cards need no buttons."""
-    solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
-    done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
+    done = _solution_actions(step)
     are_reads = all(_tools_for(act) == ["read-from"] for act in done)
     return bool(done) and are_reads and not _student_chooses(lesson)
 
@@ -126,7 +149,7 @@ def uses_rules(lesson: Lesson, step: LessonStep) -> bool:
 
 def has_mentioned_bugs(lesson: Lesson, number: int) -> bool:
     """Return whether the lesson speaks of a bug before the step with this index, or asks for the badge."""
-    if "bugs" in lesson.steps[number].details.shown:
+    if "bugs" in lesson.steps[number].details.named:
         return True
     return any(Need("bug_badge") in step.needs for step in lesson.steps[:number])
 

@@ -15,6 +15,7 @@ class ActionRow(OfferRow):
 
     def __init__(self, context: AppContext) -> None:
         self._commands = context.actions
+        self._omitted: frozenset[str] = frozenset()
         self._takeover, self._machine = OptionButton("Take over"), OptionButton("State machine")
         super().__init__(context.controller, self._takeover, self._machine)
         for button, command in ((self._takeover, "take-over"), (self._machine, "select-machine")):
@@ -23,6 +24,17 @@ class ActionRow(OfferRow):
             button.clicked.connect(context.actions[command].trigger)
         for button in (*self.buttons, self.more):
             button.setProperty("small", "true")
+
+    def omit(self, ids: frozenset[str]) -> None:
+        """Keep the offers and commands of a server with these ids behind “…”."""
+        if ids != self._omitted:
+            self._omitted = ids
+            self._follow()
+            self.close_gaps()
+
+    def _has_button(self, offer: Offer) -> bool:
+        is_server = isinstance(self._controller.selected, PickedServer)
+        return offer.has_button and not (is_server and offer.id in self._omitted)
 
     def _show_buttons(self) -> None:
         super()._show_buttons()
@@ -33,9 +45,8 @@ class ActionRow(OfferRow):
             self._takeover.hide()
             self._machine.hide()
             return
-        self._takeover.setVisible(
-            host.is_up and not (secrecy.hides_conclusions or session.obstacle(Decide))
-        )
+        can_decide = host.is_up and not (secrecy.hides_conclusions or session.obstacle(Decide))
+        self._takeover.setVisible(can_decide and "take-over" not in self._omitted)
         self._machine.setVisible(host.status is not CRASHED and secrecy.may_add("values"))
 
     def _tooltip(self, offer: Offer) -> str:

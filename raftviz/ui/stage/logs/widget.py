@@ -392,9 +392,9 @@ class LogsView(PaintedArea):
         is_free = staging and (self.offers_skip() if staging.hides_moves else is_needed)
         if state and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._is_editing
-            repeats = self._step_needs_mishaps or not self.is_in_lesson
+            is_guided = self.is_in_lesson and not self._step_needs_mishaps
             model = CardMoves(
-                state, table, self._selected, is_editing=self._is_editing, repeats_votes=repeats
+                state, table, self._selected, is_editing=self._is_editing, is_guided=is_guided
             )
             offers = model.offers(visible_cards(table, grid), adds_servers=adds)
             if placed is None or placed.basis != (offers, table, grid):

@@ -63,6 +63,7 @@ class CardMoves:
     """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest.
 
     Each candidate can ask for votes. A challenge needs unusual moves, so there each leader can copy too.
+    In a step that ``is_guided``, no button appears only under the pointer. Such moves are in the menu.
     """
 
     def __init__(
@@ -72,13 +73,13 @@ class CardMoves:
         selected: int = 0,
         *,
         is_editing: bool = False,
-        repeats_votes: bool = False,
+        is_guided: bool = False,
     ) -> None:
         self.state, self._table, self._selected = state, table, selected
         self._cluster, self._is_whiteboard = state.cluster, state.is_whiteboard
         self._is_editing = is_editing and self._is_whiteboard
         self._shows_rivals = self._is_whiteboard and state.moment.permissions.is_strict
-        self._repeats_votes = repeats_votes or self._shows_rivals
+        self._is_guided = is_guided and not self._shows_rivals
         leaders = [host.id for host in leaders_of(state.cluster.hosts)]
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._rests = not self._is_whiteboard or rests(state.moment)
@@ -211,7 +212,10 @@ class CardMoves:
             yield server_offer(moment, acts.FinishWrite, server), False
         if leader:
             is_needed = self._rests and self._has_no_slot(leader, server)
-            yield moves.copy_offer(moment, leader, server), not is_needed
+            if self._is_guided and self._rests:
+                is_needed |= self._lacks_visible_slot(leader, server, visible)
+            if is_needed or not self._is_guided:
+                yield moves.copy_offer(moment, leader, server), not is_needed
         if not visible.has_buttons and server in self._leaders:
             yield timer_offer(moment, server), False
         if self._shows_rivals and self._selected not in self._leaders:
@@ -238,7 +242,7 @@ class CardMoves:
                 buttons.append(_Arrival(offer.action, label, is_quiet, room))
             else:
                 buttons.append(_Arrival(offer.action, offer.label, is_quiet, room))
-        return buttons if any(button.move for button in buttons) else []
+        return buttons if self._is_guided or any(button.move for button in buttons) else []
 
     def _votes(
         self, election: ShownElection, server: int, leader: int
@@ -258,7 +262,7 @@ class CardMoves:
                 yield moves.all_votes_offer(moment, candidate), False
             elif server in unasked:
                 yield moves.vote_offer(moment, candidate, server), False
-        if self._repeats_votes and server in (*election.answers, *election.unasked):
+        if not self._is_guided and server in (*election.answers, *election.unasked):
             yield from self._further_vote(election, server, leader)
 
     def _further_vote(
@@ -280,6 +284,12 @@ class CardMoves:
             bool(missing) and missing[-1] <= self._cluster.hosts[server].server.log.last_index
         )
         return replaces or moves.lacks_snapshot(self._cluster, leader, server)
+
+    def _lacks_visible_slot(self, leader: int, server: int, visible: VisibleCards) -> bool:
+        """Return whether a server lacks entries, and all their slots are folded or covered."""
+        slots = self._slots(server, leader, visible.indexes, self._next_index(server))
+        is_behind = bool(missing_indexes(self._cluster, leader, server))
+        return is_behind and not any(slot.words for slot in slots)
 
     def _leader_of(self, server: int) -> int:
         """Return the leader whose entries a click in the row of a server copies, or 0."""

@@ -157,8 +157,8 @@ class StepButtons(QWidget):
 
     def _place_help(self, *, is_narrow: bool) -> None:
         place = (0, 0, 1, 3) if is_narrow else (1, 1, 1, 1)
-        side = Qt.AlignmentFlag.AlignLeft if self.back.isHidden() else Qt.AlignmentFlag.AlignHCenter
-        self._grid.addWidget(self._help, *place, side)
+        # Centered links would move whenever the main button changes its text, or a link appears.
+        self._grid.addWidget(self._help, *place, Qt.AlignmentFlag.AlignLeft)
 
 
 def _text_for(following: CourseItem | None) -> str:

@@ -42,6 +42,12 @@ def panel_of(window):
 
 
 @pytest.mark.long
+def test_a_wrong_rule_without_a_badge_is_noticed(failed_checks):
+    body = "\n# First\n\nLook.\n\n```{do}\nvariant-on commit_any_term\n```\n"
+    assert failed_checks(body) == {checks.WrongRuleIsAnnounced}
+
+
+@pytest.mark.long
 def test_the_unspoiled_lesson_passes(failed_checks):
     assert failed_checks() == set()
 
