@@ -160,7 +160,7 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
     return is_newest and all(other.command != entry.command for other in entries)
 
 
-def of_delay(delay: GoalDelay, start: World, untaught: Ideas) -> tuple[str, str]:
+def of_delay(delay: GoalDelay, start: World, untaught: Ideas = frozenset()) -> tuple[str, str]:
     """Return the lines about a delay. They name no time of the whiteboard, where times only order events."""
     soon_us = delay.reached_us - start.time_us
     when = "without this delay"

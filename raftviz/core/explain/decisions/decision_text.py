@@ -131,6 +131,8 @@ def arrival_text(decision: OpenDecision) -> Phrase:
 
 def message_text(flight: Flight, decision: str, receiver: Server, untaught: Ideas) -> Phrase:
     """Return ``arrival_text`` for the decision with this name. Without a name, it has all values."""
+    if decision not in (d.VOTE, d.ACCEPT, d.STEP_DOWN):  # The others depend on indexes.
+        untaught = frozenset()
     sentences = _message_sentences(flight, decision, receiver, untaught)
     return about_message(sentences.without(*untaught - {"terms"}), flight.id)
 

@@ -217,9 +217,9 @@ class _Conflict:
         )
 
     def _sales(self, seat: str) -> tuple[tuple[int, str], ...]:
-        """Until commits are introduced, return notes that say to whom each server has given a seat."""
+        """Until the rules of the log are introduced, return notes that say to whom each server has given a seat."""
         is_seat = self.moment.history.settings.options.machine == "seats"
-        if not (is_seat and "commits" in self.moment.secrecy.untaught):
+        if not (is_seat and self.moment.secrecy.untaught >= {"commits", "log_checks"}):
             return ()
         return tuple(
             (server.id, f"gave {seat} to {_short(passenger)}")

@@ -40,6 +40,7 @@ DECISIONS = {
         "AppendEntriesResponse S3 -> S1",
         "step-down",
     ),
+    "deletion": (SALE + "copy S2 -> S1", "AppendEntries S2 -> S1", "delete"),
     "vote": ("elect S2 with S3", "RequestVote S2 -> S3", "vote"),
     "outdated log": (
         SALE + "crash S1\nrestart S1\nelect S1\nelect S1 with S3",
@@ -128,6 +129,11 @@ def test_the_story_of_a_wrong_answer_names_commits_only_if_taught(name, is_taugh
 def test_the_diagram_of_an_ending_has_commits_only_if_taught(is_taught):
     sheet = sheet_of(*(ending.scope for ending in wrong_story("old leader", is_taught).endings))
     assert any("commits" in str(label) for label in labels_of(sheet)) == is_taught
+
+
+def test_a_decision_about_an_index_keeps_all_its_facts():
+    early, late = (deciding("deletion", is_taught).current.question for is_taught in (False, True))
+    assert early.facts == late.facts != ()
 
 
 def test_the_cards_tell_a_harm_with_seats_and_passengers():
