@@ -190,16 +190,16 @@ def mistake(user):
             assert lessons.steps.read_on()
         user.wait(1.5)
         decision = lessons.run.current.question.decision
-        wrong = next(answer for answer in decision.answers if not decision.is_right(answer))
+        wrong, *others = (answer for answer in decision.answers if not decision.is_right(answer))
         user.measure(
             f"wrong answer until its story, {nth}",
             lambda: lessons.steps.answer(float(wrong)),
             lambda: trips.review and trips.review.story,
         )
-        while not trips.review.story.endings:  # The endings follow the second try.
+        while not trips.review.story.endings:  # The endings follow a wrong second try.
             while trips.decided:
                 lessons.steps.read_on()
-            lessons.steps.answer(float(next(filter(decision.is_right, decision.answers))))
+            lessons.steps.answer(float(others[0]))
             trips.review.finish_search()
             user.wait(0.3)
         while not trips.review.is_finished:

@@ -104,7 +104,7 @@ class WindowStudent:
                 yield f"{name}-return"
                 if self._run.current.block_index == detour.block and self._run.shown_decision:
                     self._lessons.steps.answer(self._run.shown_decision.right)
-                    self._lessons.side_trips.close()
+                    self._wait()
                     yield f"{name}-second-try"
             return
 

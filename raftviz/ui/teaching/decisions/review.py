@@ -58,7 +58,7 @@ def review_mistake(
 ) -> None:
     """Play a wrong decision of a lesson up to its outcome.
 
-    If a second try has corrected the mistake, wait at the decision, from where the endings come next.
+    If a second try has corrected the mistake, show both endings at once.
     """
     assert mistake.decision is not None
     is_open = run.current.question is mistake.question
@@ -66,8 +66,7 @@ def review_mistake(
 
     def begin(_: SideStory) -> None:
         player.show_stop(0)
-        if not is_corrected:
-            player.play()
+        player.play()
 
     player.put_on_stage(_still_picture(home, mistake.decision, mistake.asked_at))
     player.find(_mistake_story(home, mistake, is_open=is_open, is_corrected=is_corrected), begin)

@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
 from raftviz.core.session.session import Session
@@ -14,7 +14,11 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
-from raftviz.ui.teaching.lessons.questions.decide_card import DECIDE_AGAIN, WITHOUT_BAD_LUCK
+from raftviz.ui.teaching.lessons.questions.decide_card import (
+    COMPARE_TRIES,
+    DECIDE_AGAIN,
+    WITHOUT_BAD_LUCK,
+)
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
 from tests.tools.consequences.campaign import wrong_answers
@@ -191,18 +195,47 @@ def test_the_tried_entry_is_marked_and_the_arrow_keys_pass_it(person, lessons):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("second", [1, 2], ids=["wrong", "right"])
-def test_after_the_second_try_come_both_endings_and_the_reason(person, lessons, deletion, second):
+def test_after_a_wrong_second_try_come_both_endings_and_the_reason(person, lessons, deletion):
     question = lessons.run.current.question
     decide(person, NO_ENTRY)
     pass_story(lessons)
-    review = decide(person, second)
-    for _ in range(1 if second == deletion.right else 2):
+    review = decide(person, 1)
+    for _ in range(2):
         assert review.endings is None
         view(person).main.click()
     assert review.endings is not None
     assert str(verdict_text(deletion)) in spoken(person)
     assert first_value(lessons.progress.store, lessons.run.lesson, question) == NO_ENTRY
+
+
+@pytest.fixture
+def corrected(person, lessons, deletion):
+    """The last question of this lesson, after a wrong answer and a right second try."""
+    question = lessons.run.current.question
+    decide(person, NO_ENTRY)
+    pass_story(lessons)
+    give_answer(person.window, deletion.right)
+    person.wait(5, frames=50)
+    return question
+
+
+@pytest.mark.long
+def test_a_right_second_try_finishes_the_step_and_keeps_the_mistake(person, lessons, corrected):
+    assert panel(person).buttons.on.isEnabled()
+    assert str(verdict_text(corrected.decision)) in spoken(person)
+    assert first_value(lessons.progress.store, lessons.run.lesson, corrected) == NO_ENTRY
+
+
+@pytest.mark.long
+def test_a_link_compares_both_tries_without_the_verdict_on_the_first(person, lessons, corrected):
+    assert view(person) is None
+    buttons = panel(person).findChildren(QAbstractButton)
+    next(button for button in buttons if button.text() == COMPARE_TRIES).click()
+    trips = lessons.side_trips
+    trips.review.finish_search()
+    assert trips.review.endings is not None
+    assert trips.wrong_value == NO_ENTRY
+    assert verdict_title(corrected.decision, NO_ENTRY) not in spoken(person)
 
 
 @pytest.mark.long

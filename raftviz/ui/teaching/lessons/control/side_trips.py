@@ -66,7 +66,7 @@ class SideTrips(QObject):
         return self._answer is not None and self._answer.question is answer.question
 
     def play_mistake(self, answer: "Answer") -> None:
-        """Play a wrong decision. For a right second try, lead to the endings of the first one."""
+        """Play a wrong decision. For a right second try, show the endings of the first one."""
         from raftviz.ui.stories.player import StoryPlayer
         from raftviz.ui.teaching.decisions.review import review_mistake
 
@@ -144,7 +144,8 @@ class SideTrips(QObject):
         self.close()
         if not run.passages.opened:
             run.reveals.show_stop(answer)
-        if not (answer.is_right or run.lesson.is_test or run.is_slide):
+        has_erred = not answer.is_right or run.current.first_try(answer.question)
+        if has_erred and not (run.lesson.is_test or run.is_slide):
             self.play_mistake(answer)
             return
         review = show_review(self._context, answer.decision, answer.asked_at, int(answer.value))

@@ -36,12 +36,11 @@ _PAUSE_MS = 30
 
 
 def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
-    """Return whether the story of a wrong decision comes before Raft's answer, also after a second try."""
+    """Return whether the story of a wrong decision comes before Raft's answer."""
     if run.is_slide or run.lesson.is_test or answer.decision is None:
         return False
-    has_erred = not answer.is_right or bool(run.current.tried(answer.question))
     is_chosen = not answer.by_lesson and answer.value in answer.decision.answers
-    return has_erred and is_chosen and answer.departure is None
+    return is_chosen and not answer.is_right and answer.departure is None
 
 
 class StepController(QObject):

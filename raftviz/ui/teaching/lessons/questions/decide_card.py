@@ -34,6 +34,7 @@ FOLLOWS_RAFT = "The picture follows Raft's answer, not yours."
 GOES_ON = "The lesson goes on with Raft's answer."
 WITHOUT_BAD_LUCK = "The lesson goes on with Raft's answer, and without the bad luck."
 DECIDE_AGAIN = "Decide again"
+COMPARE_TRIES = "Compare with my first answer"
 CONTINUE_WITH_RAFT = "Continue with Raft's answer"
 
 
@@ -112,8 +113,10 @@ class MistakeCard(QuestionCard):
         self.remove_box()
         self.is_finished, wrong = True, trips.wrong_value
         if answer.is_right:
+            verdict = None  # It would seem to judge the right answer.
             self.add(decision_verdict(decision, int(answer.value)))
         else:
+            verdict = decision_verdict(decision, wrong, f"✗ {verdict_title(decision, wrong)}.")
             self.add(verdict_label(answer_line(answer_words(question, answer.value))))
         self.add_note(lessons, question, answer)
         conclusion, text = list[QWidget](), DECIDE_AGAIN
@@ -121,7 +124,6 @@ class MistakeCard(QuestionCard):
             reason = text_label(str(verdict_text(decision)), scale=PROSE_SCALE)
             conclusion = [reason, *rule_widgets(change_of(decision, wrong), run, lessons)]
             text = CONTINUE_WITH_RAFT
-        verdict = decision_verdict(decision, wrong, f"✗ {verdict_title(decision, wrong)}.")
         self.add(
             ConsequenceView(
                 trips.review, trips.close, *conclusion, go_on_text=text, verdict=verdict
@@ -170,8 +172,8 @@ class DecidedCard(QuestionCard):
             self.add(4, ConsequenceView(review, go_on, *rule, go_on_text=CONTINUE_WITH_RAFT))
             return
         show = partial(lessons.side_trips.show, answer)
-        if not answer.is_right:
-            link = link_button(WATCH, show)
+        if not answer.is_right or run.current.first_try(question):
+            link = link_button(COMPARE_TRIES if answer.is_right else WATCH, show)
             self.add((link, 0, Qt.AlignmentFlag.AlignLeft))
         elif run.current.question is None:  # Raft's ending could answer an open question.
             self.add(*what_if_links(decision, show))

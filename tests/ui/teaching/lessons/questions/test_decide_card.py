@@ -105,6 +105,7 @@ def compare_endings(window, *answers):
         decide(window, answer)
     if not window.lessons.side_trips.decided.is_revealed:
         window.lessons.steps.answer(window.lessons.run.current.open_decision.right)
+        window.lessons.side_trips.show([*window.lessons.run.current.answers.values()][-1])
     review = window.lessons.side_trips.review
     review.finish_search()
     review.show(at_end=True)
