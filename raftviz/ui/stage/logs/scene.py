@@ -44,7 +44,6 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
     _HIDDEN: ("commits are hidden for now", "commits hidden"),
-    _HIDDEN_VALUES: ("state machines are hidden", "state machines hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
@@ -158,12 +157,13 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_HIDDEN,))
-    if known and table.hides_values:
+    words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS
+    if known and table.hidden_values:
         groups.append((_HIDDEN_VALUES,))
+        words = {**words, _HIDDEN_VALUES: (f"{table.hidden_values}: hidden",)}
     has_heartbeats = has_ring and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
-    words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS
     if is_mixed:
         words = {**words, _HIDDEN: ("not shown",)}
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):

@@ -87,8 +87,13 @@ def machine_title(state: StageState) -> str:
     """
     is_recorded = any("machine" not in host.unknown for host in state.cluster.hosts.values())
     if is_recorded and (state.moment.secrecy.shows_values or is_machine_topic(state)):
-        return MACHINE_TITLES.get(state.moment.history.settings.options.machine, "values")
+        return values_name(state)
     return ""
+
+
+def values_name(state: StageState) -> str:
+    """Return what the state machines contain, such as “seats sold”."""
+    return MACHINE_TITLES.get(state.moment.history.settings.options.machine, "values")
 
 
 def shown_skips(state: StageState, host: Host) -> tuple[int, ...]:

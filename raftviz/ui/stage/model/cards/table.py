@@ -62,6 +62,7 @@ from raftviz.ui.stage.model.cards.state_machines import (
     shown_skips,
     shows_sessions,
     snapshot_values,
+    values_name,
 )
 from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving, skipped_followers
 from raftviz.ui.stage.model.state import StageState
@@ -167,7 +168,8 @@ class LogsTable:
     hides_commits: bool = False
     """Whether the tiles are neutral because a question or a step hides commits."""
     hides_committed_row: bool = False
-    hides_values: bool = False
+    hidden_values: str = ""
+    """The heading of the state machines, if a question hides them."""
     counted_indexes: tuple[int, ...] = ()
     """The indexes that the tallies on the ring name."""
     committed_changes: CommittedChanges = ()
@@ -340,7 +342,7 @@ def logs_table(
         committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=moment.secrecy.says_commits_hidden,
         hides_committed_row=moment.secrecy.says_row_hidden and bool(extent.last_index),
-        hides_values=not title and moment.secrecy.says_values_hidden,
+        hidden_values=values_name(state) if not title and moment.secrecy.says_values_hidden else "",
         counted_indexes=tuple([tally.entry_index for tally in state.tallies if tally.entry_index]),
     )
 

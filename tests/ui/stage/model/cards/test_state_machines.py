@@ -7,6 +7,7 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Phase, Secrecy
 from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
+from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import a_world, do, run
@@ -108,6 +109,13 @@ def test_a_repeat_that_a_bug_executed_is_not_called_skipped(before, between):
 def test_an_open_question_hides_values_and_skipped_entries(secrecy):
     rows = table(played(repeated(), "compact S2"), secrecy).rows
     assert not any(row.machine or row.body.skipped or row.body.state for row in rows)
+
+
+def test_the_key_calls_hidden_state_machines_by_their_heading():
+    world = cluster("request book Ann to S1", machine="seats")
+    groups = key_symbols(table(world, OPEN_QUESTION), of_cards=False)
+    shortest = [wordings[-1] for group in groups for _, wordings in group]
+    assert table(world).machine_title in " ".join(shortest)
 
 
 def test_values_on_which_a_question_builds_reveal_neither_commits_nor_sessions():
