@@ -91,7 +91,8 @@ def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lin
         return *source, *compared_logs(*last, log, both=True)
     if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
         return *source, *compared_by_rule(*last, answer.voter, answer.rules)
-    if state.has_brief_notes and not source and last[::-1] < _end(log)[::-1]:
+    is_brief = state.has_brief_notes or "log_checks" in moment.secrecy.untaught
+    if is_brief and not source and last[::-1] < _end(log)[::-1]:
         is_longer = request.last_log_term == log.last_term
         return ("my log is longer" if is_longer else "my last term is higher",)
     return *source, *compared_logs(*last, log)

@@ -1,9 +1,11 @@
 """A note gives the recorded reason, and says only what the rows beside it show."""
 
+import attrs
 import pytest
 
 from raftviz.core.scenario.report import host_line
 from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.panels.selection.inspection import SelectionRow
 from raftviz.ui.panels.selection.model import inspect, inspect_server
 from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE, LEADS
@@ -35,6 +37,15 @@ def test_servers_that_protect_a_leader_compare_no_logs(option):
     run(world, 30)
     notes = {note(moment, server)[:2] for moment in moments(world)[first:] for server in (1, 3)}
     assert {("✗ ignores S2", LEADS), ("✗ ignores S2", "heard from S1")} <= notes
+
+
+def test_a_refusal_has_no_numbers_until_a_lesson_has_compared_logs():
+    world = after(
+        "cluster 3", "whiteboard on", "elect S1 with S2 S3", "copy S1 -> S2",
+        "elect S3", "reach S3 -> S2",
+    )  # fmt: skip
+    moment = attrs.evolve(now(world), secrecy=Secrecy(untaught=frozenset({"log_checks"})))
+    assert note(moment, 2) == ("✗ refuses S3", "my last term is higher")
 
 
 def test_logs_that_have_grown_since_the_vote_are_not_compared():
