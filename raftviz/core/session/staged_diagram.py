@@ -32,6 +32,31 @@ class DiagramStop:
 
 
 @attrs.frozen
+class ChainLeader:
+    """A leader in a chain. Its ``term`` is 0 if the argument gives it no number."""
+
+    name: str
+    term: int
+    has_entry: bool
+    note: str
+
+
+@attrs.frozen
+class LeaderChain:
+    """Successive leaders that have or lack an entry.
+
+    The author describes them, because a proof by contradiction is about leaders that no run can have.
+    """
+
+    title: str
+    entry: str
+    leaders: tuple[ChainLeader, ...]
+    arrow_label: str
+    """Unless this is empty, each leader without the entry has an arrow to the previous leader."""
+    sentences: tuple[str, ...]
+
+
+@attrs.frozen
 class StagedDiagram:
     """A diagram from the event ``first`` to the present. Without ``servers``, each server can have a lane."""
 
@@ -41,6 +66,8 @@ class StagedDiagram:
     """The server and the index of an entry to follow."""
     stops: tuple[DiagramStop, ...] = ()
     """The known stops, in order. The layout leaves room for later ones, which can belong to a copy of the run."""
+    chain: LeaderChain | None = None
+    """What the diagram shows instead of events."""
 
     def entry_until(self, end: Moment) -> Entry | None:
         """Return the first entry that the followed server has at the followed index during the diagram."""

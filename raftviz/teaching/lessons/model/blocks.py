@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
+from raftviz.core.session.staged_diagram import LeaderChain
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
 from raftviz.tools.experiments.studies import SliderStudy
 from raftviz.tools.futures.question import FuturesQuestion
@@ -39,6 +40,10 @@ class ProofLine(Prose):
 
     claim: str
     """The line without its number."""
+
+
+class ProofGoal(Prose):
+    """A paragraph that says what the lesson proves. Later steps repeat it above the lines of the proof."""
 
 
 class Hint(TextBlock):
@@ -163,6 +168,7 @@ class DiagramRequest:
     """The server and the index of an entry to follow."""
     is_off: bool
     """Whether the author asks for the stage again."""
+    chain: LeaderChain | None = None
 
 
 @attrs.frozen

@@ -27,7 +27,7 @@ _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _SETTING_FOR_LISTS = re.compile(
     r"(?:title|about|part|order|minutes|goals|former_names|former_links|needs|show|hide):"
 )
-_ONLY_SHOWN = ("hint", "notes", "proof", "attempt", "labels", "idea")
+_ONLY_SHOWN = ("hint", "notes", "proof", "claim", "chain", "attempt", "labels", "idea")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _DIAGRAM = re.compile(r"^(?:diagram|lanes|follow):.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)

@@ -44,6 +44,7 @@ from raftviz.teaching.lessons.model.blocks import (
     LessonAction,
     Notes,
     PlayedAction,
+    ProofGoal,
     ProofLine,
     Prose,
     RunComparison,
@@ -62,6 +63,7 @@ from raftviz.teaching.lessons.model.need_words import booked_names
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.case_parser import check_case_is_alone, parse_case
+from raftviz.teaching.lessons.parsing.chain_parser import read_chain
 from raftviz.teaching.lessons.parsing.challenge_rules import read_rules
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
@@ -358,7 +360,7 @@ class _LessonReader:
             if directive.missing_end:
                 raise directive.error(directive.missing_end) from None
             raise
-        if directive.rest and isinstance(block, Solution | ViewDirective | Bugfix):
+        if directive.rest and directive.name in ("solution", "watch", "bugfix"):
             sentence = f"“{directive.rest}” has no effect after “{{{directive.name}}}”; move it to a line of its own"
             self.add_mistake(sentence, directive.line)
         if not isinstance(block, Task | PlayedAction | Question):
@@ -448,6 +450,14 @@ class _LessonReader:
             message = "after “{paragraph}”, only “if” and bugs from the line “variant: hidden …” are allowed"
             raise directive.error(message)
         return self._text(Prose, directive.text, directive.line + 1)
+
+    def claim(self, directive: Directive) -> Block:
+        if not directive.whole_text:
+            raise directive.error("“{claim}” needs a text")
+        return self._text(ProofGoal, directive.whole_text, directive.line)
+
+    def chain(self, directive: Directive) -> Block:
+        return read_chain(directive)
 
     def proof(self, directive: Directive) -> Block:
         if not directive.whole_text:
@@ -688,6 +698,8 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     "compare": (_LessonReader.compare, "", ""),
     "hint": (_LessonReader.hint, "", ""),
     "paragraph": (_LessonReader.paragraph, "", "a text"),
+    "claim": (_LessonReader.claim, "", ""),
+    "chain": (_LessonReader.chain, "a title", ""),
     "proof": (_LessonReader.proof, "", ""),
     "solution": (_LessonReader.solution, "", _STATEMENTS),
     "notes": (_LessonReader.notes, "", ""),

@@ -43,7 +43,7 @@ def sheet_tracks(
             elif (
                 sheet is not previous
                 or now.count in stops
-                or now.count - 1 in sheet.panels[0].places.xs
+                or any(now.count - 1 in panel.places.xs for panel in sheet.panels)
             ):
                 track.note(now.count - start.count, sheet_symbol(drawings, sheet, now))
             previous = sheet

@@ -19,6 +19,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.diagram.drawing import symbols
+from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_drawing
 from raftviz.ui.stage.diagram.drawing.end_glyphs import KEY_WIDTH, EndDrawing
 from raftviz.ui.stage.diagram.drawing.frame_glyphs import FrameDrawing
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
@@ -47,6 +48,8 @@ def sheet_drawing(
     marked_section: int = 0,
 ) -> Drawing:
     """Draw a sheet. With a ``present`` before its end, draw only what has happened and may be seen by then."""
+    if sheet.chain:
+        yield from chain_drawing(sheet.chain, theme)
     for panel in sheet.panels:
         now = present or panel.places.diagram.scope.end
         frame, lanes = (

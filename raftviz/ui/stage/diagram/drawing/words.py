@@ -15,6 +15,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import COUNT_COPY, HOLD_COMMIT, LEADER_COMMITS
 from raftviz.raft.sentences import Text, say
+from raftviz.ui.stage.diagram.drawing.chain_glyphs import chain_description
 from raftviz.ui.stage.diagram.events.messages import NEVER_SENT
 from raftviz.ui.stage.diagram.events.model import NETWORK, LaneSign, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -41,7 +42,7 @@ BEGINS_LATER = "Earlier events are left out."
 
 def sheet_description(sheet: DiagramSheet, present: Moment | None = None) -> str:
     """Return the alternative text of a sheet: a line for each diagram, with its visible events in order."""
-    lines = []
+    lines = [chain_description(sheet.chain.chain)] if sheet.chain else []
     for panel in sheet.panels:
         diagram, scope = panel.places.diagram, panel.places.diagram.scope
         now = present or scope.end

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.diagram.layout.chain import ChainLayout
 from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, ROLE_WIDTH, PanelFrame
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
@@ -29,6 +30,8 @@ class DiagramSheet:
     width: float
     height: float
     sizes: DiagramSizes
+    chain: ChainLayout | None = None
+    """A chain of leaders, which takes the place of all panels."""
 
     @property
     def is_narrow(self) -> bool:
@@ -43,7 +46,7 @@ class DiagramSheet:
     @property
     def is_whole(self) -> bool:
         """Whether the sheet is wide enough for its diagrams from their start."""
-        return bool(self.panels) and not self.is_cut
+        return bool(self.panels or self.chain) and not self.is_cut
 
     @property
     def logs_left(self) -> float:

@@ -10,13 +10,14 @@ from functools import lru_cache
 from PySide6.QtGui import QPainter
 
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.staged_diagram import DiagramStop, StagedDiagram, diagram_of
+from raftviz.core.session.staged_diagram import DiagramStop, LeaderChain, StagedDiagram, diagram_of
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.chain import fit_chain
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import SLIDE_FONT_PX, DiagramSizes
@@ -34,11 +35,14 @@ class GrowingDiagram:
     def __init__(self, width: float, height: float, family: str, font_px: int) -> None:
         self._size, self._typeface, self._font_px = (width, height), QtTypeface(family), font_px
         self._laid_out = lru_cache(maxsize=16)(self._lay_out)
+        self._chain_sheet = lru_cache(maxsize=2)(self._lay_out_chain)
 
     def sheet_at(self, now: Moment, violations: Iterable[Violation] = ()) -> DiagramSheet | None:
         """Return the sheet to draw with ``now`` as its present, or None if the moment shows the stage."""
         if (diagram := diagram_of(now)) is None:
             return None
+        if diagram.chain:
+            return self._chain_sheet(diagram.chain)
         stops = [stop for stop in diagram.stops if _leads_to(now, stop.moment)]
         nearest, *later = stops or [DiagramStop(now, tuple(violations))]
         stops = [nearest]
@@ -52,6 +56,10 @@ class GrowingDiagram:
             whole = bisect_left(stops, 1, key=lambda stop: self._laid_out(diagram, stop).is_cut)
             sheet = self._laid_out(diagram, stops[max(0, whole - 1)])
         return sheet if sheet.panels else None
+
+    def _lay_out_chain(self, chain: LeaderChain) -> DiagramSheet:
+        layout = fit_chain(chain, *self._size, DiagramSizes(self._typeface, self._font_px))
+        return DiagramSheet((), (), (), self._size[0], layout.height, layout.sizes, layout)
 
     def _lay_out(self, diagram: StagedDiagram, stop: DiagramStop) -> DiagramSheet:
         end = stop.moment

@@ -6,7 +6,10 @@ from PySide6.QtCore import Qt
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.stage.diagram.drawing.words import sheet_description
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, SLIDE_FONT_PX
 from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
@@ -38,3 +41,10 @@ class StagedDiagramView(DiagramView):
         """The diagram in the widget's present size."""
         growing = self._growing(self.width(), self._row_top, self.font().family(), self._sizes.font)
         return growing.sheet_at(self._present, self._violations) if self._present else None
+
+    def accessible_things(self) -> list[Thing]:
+        """Describe the marks and arrows, or a chain of leaders as a whole."""
+        if (sheet := self.sheet) and sheet.chain:
+            box = Box(0, 0, sheet.width, sheet.height)
+            return [Thing("chain", sheet_description(sheet), box, self.setFocus)]
+        return super().accessible_things()

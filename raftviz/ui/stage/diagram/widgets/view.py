@@ -278,7 +278,7 @@ class DiagramView(QWidget):
             return item_reason(target.item, target.scope, target.now)
         sheet = self.sheet
         if sheet and not sheet.panels:
-            return TOO_NARROW
+            return "" if sheet.chain else TOO_NARROW
         if not sheet or not any(panel.places.xs for panel in sheet.panels):
             return TOO_NARROW if sheet and sheet.is_cut else self.empty_text
         if self._bar.maximum():

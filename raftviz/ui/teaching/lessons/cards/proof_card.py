@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from PySide6.QtCore import Qt
 
-from raftviz.teaching.lessons.model.blocks import ProofLine
+from raftviz.teaching.lessons.model.blocks import ProofGoal, ProofLine
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
@@ -12,9 +12,11 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard, explanation_label
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
+_TITLE = "The proof"
+
 
 class ProofCard(StepCard):
-    """The numbered lines of the proof."""
+    """The goal and the numbered lines of the proof."""
 
 
 def proof_cards(run: LessonRun, lessons: LessonController, theme: Theme) -> Iterator[ProofCard]:
@@ -23,7 +25,10 @@ def proof_cards(run: LessonRun, lessons: LessonController, theme: Theme) -> Iter
     added = run.current.step.all(ProofLine) if run.current.is_done else []
     if not (earlier or added):
         return
-    card = ProofCard("The proof")
+    goals = [goal for step in run.lesson.steps[: run.number] for goal in step.all(ProofGoal)]
+    card = ProofCard("" if goals else _TITLE)
+    card.setAccessibleName(_TITLE)
+    card.add(*(explanation_label(goal.text, lessons, theme, scale=READING_SCALE) for goal in goals))
     card.column.setSpacing(4)
     for number, line in enumerate((*earlier, *added), 1):
         tone = "accent" if number > len(earlier) else ""

@@ -111,6 +111,8 @@ class _StageSearch:
 
     def in_diagram(self, sheet: DiagramSheet) -> Iterator[Box]:
         """Yield the name of a server's lane, its entries, or its marks and tokens."""
+        if sheet.chain:
+            return
         panel, font, kind = sheet.panels[0], sheet.sizes.font, self._pointer.kind
         if kind in ("card", "server") and self._server in panel.places.ys:
             yield Box(

@@ -38,6 +38,19 @@ def test_a_line_appears_when_its_step_is_done_and_stays(qtbot, tmp_path):
         assert shown() == [1, 1]
 
 
+@pytest.mark.slow
+def test_the_goal_stays_above_the_lines_in_later_steps(qtbot, tmp_path):
+    goal = "A term has one leader."
+    text = LESSON.replace("Think.", f"```{{claim}}\n{goal}\n```", 1)
+    (path := tmp_path / "proof.md").write_text(text, encoding="utf-8")
+    with open_window(qtbot, Session.of_settings(Settings())) as person:
+        person.window.lessons.load(str(path))
+        person.window.lessons.steps.answer(0)
+        person.window.lessons.steps.next()
+        shown = words(panel(person))
+        assert shown.index(goal) < shown.index(CLAIMS[0])
+
+
 def test_a_line_has_its_number_on_paper():
     line = read_lesson(LESSON, "proof").steps[1].blocks[-1]
     assert on_paper(line) == "**Proof, line 2:** Servers vote once."
