@@ -5,7 +5,10 @@ import pytest
 
 from raftviz.core.explain.captions.point import resting_point
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.actions.types import Elect
+from raftviz.raft.server import Leader
+from raftviz.teaching.lessons.model.blocks import ProofLine
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.theme import LIGHT
 from tests.course import shipped_lessons
@@ -49,6 +52,27 @@ def test_of_all_servers_that_refuse_the_ring_marks_the_labeled_voter():
     run.session.spoilers.staged = lambda: attrs.evolve(run.staging, labels=((3, "voter"),))
     play(run, "reach S5 -> S1 S2 S3 S4")
     assert resting_point(run.session).subject.argument.witness == 3
+
+
+def test_the_chain_begins_with_the_leaders_of_the_run():
+    run = game(NEWER_ENTRY)
+    run.go(run.lesson.ids.step_index("the-helper"))
+    now = run.session.moment
+    states = (attrs.evolve(now, count=count).state for count in range(now.count))
+    leaders = {
+        (host.server.current_term, f"S{server}")
+        for state in states
+        for server, host in state.hosts.items()
+        if isinstance(host.server.role, Leader) and host.server.current_term >= 2
+    }
+    drawn = diagram_of(now).chain.leaders
+    assert [(it.term, it.note) for it in drawn if it.has_entry] == sorted(leaders)
+
+
+def test_the_summary_has_a_sentence_for_each_line_of_the_proof():
+    steps = game(VOTE_FIRST).lesson.steps
+    (summary,) = steps[-1].diagrams.values()
+    assert len(summary.chain.sentences) == sum(len(step.all(ProofLine)) for step in steps)
 
 
 def test_no_two_terms_of_the_proof_share_a_color():
