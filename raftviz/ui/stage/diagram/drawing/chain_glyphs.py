@@ -51,7 +51,7 @@ def _arrow(layout: ChainLayout, start: Box, end: Box, theme: Theme, *, is_crosse
     label = layout.chain.arrow_label
     yield typeface.around(label, (middle, top - font), font, theme.text, most=start.x - end.x)
     if is_crossed:
-        yield symbols.cross((middle, top), theme, 1.4 * font)
+        yield symbols.cross((middle, top), theme, 1.2 * font)
 
 
 def chain_description(chain: LeaderChain) -> str:
