@@ -1,12 +1,9 @@
 """Lay out a chain of leaders: its title, a column for each leader, and the sentences below them."""
 
-from functools import partial
-
 import attrs
 
 from raftviz.core.session.staged_diagram import LeaderChain
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.text_wrap import wrapped_lines
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
 # These lengths are multiples of the text size.
@@ -60,9 +57,13 @@ class ChainLayout:
 
     def _write(self, text: str, area: Box, *, align: int = 0, bold: bool = False) -> float:
         """Place a paragraph at the top of an area, and return where the next thing can begin."""
-        font = self.sizes.font
-        box, width_of = area._replace(h=_LINE * font), self.sizes.typeface.width
-        for line in wrapped_lines(text, area.w - 2, partial(width_of, size=font, bold=bold)):
+        font, lines = self.sizes.font, [""]
+        for part in self.sizes.typeface.line_parts(text):
+            if lines[-1] and self.sizes.words((lines[-1] + part).rstrip(), bold=bold).w > area.w:
+                lines.append("")
+            lines[-1] += part
+        box = area._replace(h=_LINE * font)
+        for line in lines:
             self.texts.append(ChainText(line.rstrip(), box, align, bold))
             box = box.moved(0, box.h)
         return box.y + _GAP * font
@@ -70,8 +71,8 @@ class ChainLayout:
 
 def fit_chain(chain: LeaderChain, width: float, height: float, sizes: DiagramSizes) -> ChainLayout:
     """Return the layout with the largest text that fits, because slides and paper cannot scroll."""
-    for font in range(round(_LARGEST_ZOOM * sizes.font), 0, -1):
+    for font in range(round(_LARGEST_ZOOM * sizes.font), 1, -1):
         layout = ChainLayout(chain, width, attrs.evolve(sizes, font=font))
         if layout.height <= height and layout.tiles[0].w >= _TILE_WIDTH * font:
-            break
-    return layout
+            return layout
+    return ChainLayout(chain, width, attrs.evolve(sizes, font=1))
