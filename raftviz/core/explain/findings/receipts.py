@@ -52,7 +52,7 @@ class Receipt:
 
     @property
     def labels(self) -> tuple[str, ...]:
-        """The texts for the receipt above its column, the longest first. A broken ticket is torn."""
+        """The texts for the receipt above its column, the longest first."""
         is_count = isinstance(self.machine, SeatsMachine) and self.result.isdigit()
         if is_count and not self.is_broken:  # An old count must not look like a current value.
             return f"read: {self.result} sold", f"read: {self.result}"
@@ -60,7 +60,7 @@ class Receipt:
             return self.text, self.result, "error"
         if not self.passenger:
             return self.text, result_words(self.command.text, self.result)
-        return (f"{self.passenger} ✗" if self.is_broken else self.passenger,)
+        return (self.passenger,)
 
     @property
     def broken(self) -> "Receipt":
@@ -136,9 +136,21 @@ def last_served(moment: Moment, clients: Iterable[Address]) -> Address:
     return served
 
 
-def is_last_ticket_torn(moment: Moment, client: Address, lost: Collection[Command]) -> bool:
-    """Return whether a client's latest receipt is for one of the ``lost`` bookings."""
-    return next((receipt.command in lost for receipt in _receipts_of(moment, client)), False)
+def torn_ticket(moment: Moment, client: Address, lost: Collection[Command]) -> Receipt | None:
+    """Return a client's latest receipt if it is for one of the ``lost`` bookings."""
+    latest = next(_receipts_of(moment, client), None)
+    return latest if latest and latest.command in lost else None
+
+
+def ticket_flaw(moment: Moment, ticket: Receipt) -> str:
+    """Return what has happened to the seat of a torn ticket, or "" if the tickets and logs do not tell."""
+    if not (ticket.passenger and ticket.entry):
+        return ""
+    if tickets_for_one_seat(
+        it for it in (ticket, *receipts_at(moment)) if it.result == ticket.result
+    ):
+        return "sold twice"
+    return "lost" if is_entry_lost(moment, ticket.entry) else ""
 
 
 def receipt_in(branch: Branch, number: int) -> Receipt | None:

@@ -198,7 +198,8 @@ def _unabridged(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iter
     for first, *rivals in stacks:
         texts = [(first.labels[0], first.is_broken)]
         if rivals:
-            texts.append((" · ".join([rival.labels[0] for rival in rivals]), rivals[0].is_broken))
+            names = " · ".join([rival.labels[0] for rival in rivals])
+            texts.append((names, any(rival.is_broken for rival in rivals)))
         longest = max([text_width(text, size, bold=True) for text, _ in texts])
         wide = min(round(0.92 * longest + size), line.w - x - 2)
         place = _place(grid, line, first)

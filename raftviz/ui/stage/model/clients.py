@@ -7,7 +7,6 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.findings.receipts import (
-    is_last_ticket_torn,
     is_read_result,
     is_rejected,
     is_seat_count,
@@ -15,7 +14,9 @@ from raftviz.core.explain.findings.receipts import (
     last_served,
     receipt_words,
     result_words,
+    ticket_flaw,
     ticket_holder,
+    torn_ticket,
 )
 from raftviz.core.explain.harms.harm import Harm
 from raftviz.core.explain.wordings.waiting_clients import is_request_deleted
@@ -58,6 +59,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     contact: int = 0
     verb: str = "got"
     """The word before the receipts, unless the first one has its own verb."""
+    flaw: str = ""
+    """What has happened to the seat of a torn ticket, such as “sold twice”."""
 
     @property
     def statuses(self) -> tuple[str, ...]:
@@ -68,9 +71,12 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if self.is_deleted:
             return f"waits, but {self.asked} deleted the entry", f"deleted at {self.asked}", *places
         if self.receipts:
-            receipts = ", then ".join(self.receipts) + (" ✗" if self.is_broken else "")
+            receipts = ", then ".join(self.receipts)
             clause = f"{self.verb} {receipts}".lstrip()
-            return f"then {clause}" if self.is_later else clause, receipts
+            clause = f"then {clause}" if self.is_later else clause
+            if self.flaw:
+                return f"{clause}, now {self.flaw}", f"{receipts} {self.flaw}", self.flaw, receipts
+            return clause, receipts
         if not self.asked:
             return ("",)
         short = f"waits at {self.asked}", *places, "waits"
@@ -84,7 +90,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def words(self) -> str:
         """What the symbol says, such as “Client C1 got ok: x=1”."""
-        status = self.status.removesuffix(" ✗") + (" (broken)" if self.is_broken else "")
+        status = self.status + (" (broken)" if self.is_broken else "")
         return f"{self.name if self.is_passenger else f'Client {self.name}'} {status}".strip()
 
 
@@ -154,6 +160,7 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
             verb=_verb(moment, broken[0].command.text, broken[0].result),
             is_broken=True,
             is_later=broken[0] != harm.receipts[0],
+            flaw=ticket_flaw(moment, broken[-1]),
         )
     if operation is not None:
         passenger = passenger_of(operation.command.text)
@@ -174,10 +181,11 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
     if not secrecy.shows_receipts:
         return state(is_idle=bool(holder))
     if response:
-        is_torn = bool(holder and harm.lost) and is_last_ticket_torn(moment, client.id, harm.lost)
+        torn = torn_ticket(moment, client.id, harm.lost) if holder and harm.lost else None
         return state(
             receipts=(_got(moment, client.id, *response),),
             verb=_verb(moment, *response),
-            is_broken=is_torn,
+            is_broken=torn is not None,
+            flaw=ticket_flaw(moment, torn) if torn else "",
         )
     return state(is_idle=True)

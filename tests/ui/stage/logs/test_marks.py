@@ -124,7 +124,7 @@ SEATS = "3 machine=seats\nvariant no_log_check"
 
 def test_of_two_tickets_for_one_seat_only_the_lost_one_is_torn():
     table = after(RESOLD, SEATS)
-    assert (words(table, "harm"), words(table, "receipt")) == (["Ann ✗"], ["Bob"])
+    assert (words(table, "harm"), words(table, "receipt")) == (["Ann"], ["Bob"])
 
 
 @pytest.mark.parametrize("width", [330, 400, 900])
@@ -136,7 +136,7 @@ def test_each_ticket_has_room_for_its_name(width):
         for piece in drawn(after(resold, SEATS), CapsuleLook, width)
         if piece.look.kind in ("harm", "receipt")
     ]
-    assert {"Ann ✗", "Dan ✗"} <= {ticket.look.lines[0] for ticket in tickets}
+    assert {"Ann", "Dan"} <= {it.look.lines[0] for it in tickets if it.look.kind == "harm"}
     assert all(0.9 * text_width(it.look.lines[0], it.look.size) <= it.box.w for it in tickets)
 
 

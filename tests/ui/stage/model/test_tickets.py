@@ -51,8 +51,22 @@ def test_a_client_shows_a_torn_ticket_exactly_if_its_booking_is_lost():
     session = board(f"{sold}; {resold}", f"{SEATS}\nvariant no_log_check")
     state = stage_state(session.moment, session.violations)
     words = {client.words for client in state.clients}
-    assert {"Dan got seat 2 (broken)", "Eve got seat 3 (broken)"} <= words
+    assert {"Dan got seat 2, now lost (broken)", "Eve got seat 3, now lost (broken)"} <= words
     assert not any("Bob" in text and "broken" in text for text in words)
+
+
+@pytest.mark.parametrize(
+    ("moves", "status"),
+    [
+        ("", "got seat 1"),
+        ('; request "book Bob" to S3 from C2; copy S3 -> S2', "got seat 1, now sold twice"),
+    ],
+    ids=["only the leader lacks it", "sold again"],
+)
+def test_a_torn_ticket_says_only_what_has_happened_to_its_seat(moves, status):
+    session = board(f"{SOLD}; elect S3; elect S3 with S2{moves}", f"{SEATS}\nvariant no_log_check")
+    clients = stage_state(session.moment, session.violations).clients
+    assert [client.status for client in clients if client.is_broken] == [status]
 
 
 def test_an_empty_result_is_no_ticket():
