@@ -41,6 +41,7 @@ class StagedDiagram:
     """The server and the index of an entry to follow."""
     stops: tuple[DiagramStop, ...] = ()
     """The known stops, in order. The layout leaves room for later ones, which can belong to a copy of the run."""
+    has_combs: bool = False
 
     def entry_until(self, end: Moment) -> Entry | None:
         """Return the first entry that the followed server has at the followed index during the diagram."""

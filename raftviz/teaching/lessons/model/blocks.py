@@ -163,6 +163,7 @@ class DiagramRequest:
     """The server and the index of an entry to follow."""
     is_off: bool
     """Whether the author asks for the stage again."""
+    has_combs: bool
 
 
 @attrs.frozen

@@ -8,9 +8,10 @@ from raftviz.system.input_errors import did_you_mean
 from raftviz.teaching.lessons.model.blocks import DiagramRequest
 from raftviz.teaching.lessons.parsing.directive import Directive
 
-DIAGRAM_SETTINGS = ("diagram", "lanes", "follow")
+DIAGRAM_SETTINGS = ("diagram", "lanes", "follow", "messages")
 
 _START, _OFF = "start", "off"
+_ARROWS, _COMBS = "arrows", "combs"
 
 
 def read_diagram(
@@ -42,6 +43,10 @@ def read_diagram(
         if match is None:
             raise directive.error("“follow” needs a server and an index, such as “S1 2”", at)
         followed = server(match[1].upper(), at), int(match[2])
+    form, at = settings.get("messages", (_ARROWS, 0))
+    if keyword(form) not in (_ARROWS, _COMBS):
+        raise directive.error(f"“messages” must be “{_ARROWS}” or “{_COMBS}”", at)
+    has_combs = keyword(form) == _COMBS
     text, at = settings["diagram"]
     bookmark = (
         text
@@ -55,7 +60,7 @@ def read_diagram(
         )
         raise directive.error(f"unknown bookmark “{text}”{hint}", at)
     is_off = bookmark is None and _bare(text) == _OFF
-    return DiagramRequest(directive.line_at(at), bookmark, lanes, followed, is_off)
+    return DiagramRequest(directive.line_at(at), bookmark, lanes, followed, is_off, has_combs)
 
 
 def _bare(name: str) -> str:

@@ -59,7 +59,8 @@ def start_of(request: DiagramRequest, session: Session, progress: StepProgress) 
 
 def staged(request: DiagramRequest, start: Cursor, branch: Branch) -> StagedDiagram:
     """Return the diagram for a branch. If the branch forks before ``start``, the diagram begins at the fork."""
-    return StagedDiagram(shared_events(start, branch), request.servers, request.followed)
+    first = shared_events(start, branch)
+    return StagedDiagram(first, request.servers, request.followed, has_combs=request.has_combs)
 
 
 def diagram_errors(

@@ -133,6 +133,7 @@ def test_a_reopened_passage_has_its_own_picture():
         ("diagram: before\nfollow: S3 1", "“S3 1”"),
         ("diagram: before\nfollow: Bob", "“follow”"),
         ("lanes: S1", "“lanes”"),
+        ("diagram: before\nmessages: lines", "“messages”"),
         (
             'diagram: elected\n```\n```{do}\nbranch "b" from "before"\nelect S1 with S3 S2',
             "“elected”",
@@ -307,3 +308,12 @@ def test_both_screens_show_the_stage_again_for_a_what_if(person, tmp_path, qtbot
     show.pointer.choose(0)
     assert show.detours.current
     assert diagram_of(person.session.moment) is None
+
+
+@pytest.mark.parametrize(("form", "branches"), [("arrows", [False] * 4), ("combs", [True] * 2)])
+def test_an_author_chooses_combs_although_arrows_fit(form, branches):
+    blocks = f"\n```{{do}}\n{WRITE}copy S1 -> S2 S3\n```\n"
+    blocks += WATCH.replace("before", f"elected\nmessages: {form}")
+    moment = LessonRun(lesson_of(HEAD + blocks)).session.moment
+    (panel,) = GrowingDiagram(3000, 500, QFont().family(), 13).sheet_at(moment).panels
+    assert [arrow.is_branch for arrow in panel.places.arrows] == branches

@@ -52,6 +52,8 @@ class DiagramScope:
     """What this bracket says instead, for example because times on the whiteboard mean nothing."""
     you: int = 0
     shows_disks: bool = False
+    has_combs: bool = False
+    """Whether broadcasts fold even if there is room for their arrows."""
     other_end: Moment | None = None
     """The end of the compared run."""
     unsent: tuple[Flight, ...] = ()

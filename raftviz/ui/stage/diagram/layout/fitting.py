@@ -32,6 +32,8 @@ class _Form(IntEnum):
     TIGHT = auto()
 
     def open_broadcasts(self, diagram: Diagram) -> Container[int]:
+        if diagram.scope.has_combs:
+            return ()
         if self is _Form.OPEN:
             return range(diagram.scope.end.count)
         decisive, first = key_broadcasts(diagram)

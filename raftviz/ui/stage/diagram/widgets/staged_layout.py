@@ -62,6 +62,7 @@ class GrowingDiagram:
             servers=diagram.servers,
             entry=diagram.entry_until(end),
             shows_disks=end.secrecy.shows("disks"),
+            has_combs=diagram.has_combs,
         )
         drafts, height = [DiagramDraft(scope)], self._size[1]
         sheet = lay_out(
