@@ -34,6 +34,8 @@ class PanelRow:
     """
     shows_run: bool = False
     """Whether the panel shows the state or the events of the run, so that an open decision must cover it."""
+    shows_all_servers: bool = False
+    """Whether the panel cannot omit the servers that a lesson hides."""
 
     def create_view(self, context: AppContext) -> View:
         """Create the widget of the panel, and connect the signals that all panels have."""
@@ -217,9 +219,11 @@ PANELS = (
     PanelRow(PanelId.GLOSSARY, Place.HELP, _glossary),
     PanelRow(PanelId.SYMBOLS, Place.HELP, _legend),
     PanelRow(PanelId.DIAGRAM, Place.DRAWER, _diagram, shows_run=True),
-    PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True),
+    PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True, shows_all_servers=True),
     PanelRow(PanelId.CLIENTS, Place.DRAWER, _clients, shows_run=True),
-    PanelRow(PanelId.STATE_MACHINES, Place.DRAWER, _machines, shows_run=True),
-    PanelRow(PanelId.PLOTS, Place.DRAWER, _plots, shows_run=True),
+    PanelRow(
+        PanelId.STATE_MACHINES, Place.DRAWER, _machines, shows_run=True, shows_all_servers=True
+    ),
+    PanelRow(PanelId.PLOTS, Place.DRAWER, _plots, shows_run=True, shows_all_servers=True),
 )
 """All panels. Panels with the same place are its tabs, in this order."""

@@ -92,13 +92,15 @@ class ViewUpdater(QObject):
         return self._is_calm() and not any(isinstance(record.event, Acted) for record in passed)
 
     def _cover_panels(self, session: Session) -> None:
-        """Cover the panels that show more than a deciding server knows."""
+        """Cover the panels that show more than a deciding server knows, or servers that a lesson hides."""
         secrecy = session.spoilers.secrecy
         for row in PANELS:
             text = ""
             if secrecy.viewpoint:
                 name = session.history.naming.name(secrecy.viewpoint.server)
                 text = f"Until you have decided, you see only what {name} knows."
+            elif row.shows_all_servers and not secrecy.shows("other_servers"):
+                text = "This panel is hidden while the picture has only one server."
             if row.shows_run:
                 self._window.places.card_of(row.id).cover(row.id, text)
 

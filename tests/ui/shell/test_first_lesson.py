@@ -4,10 +4,14 @@ import pytest
 
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.offers.clients import write_offer
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions import types as acts
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.scene import key_symbols
 from raftviz.ui.stage.model.clients import client_state
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.ui.shell.lesson_layout import view_of
+from tests.ui.stage.logs.tables import pieces, table_at
 from tests.ui.teaching.lessons.lesson_panel import play
 from tests.ui.user import Person
 
@@ -44,3 +48,21 @@ def test_the_single_server_sells_seats_again_after_a_restart() -> None:
     run.session.dispatch(acts.Restart(1))
     run.solve(run.current.step)
     assert run.current.is_done
+
+
+def test_before_leaders_all_entries_have_one_color() -> None:
+    tiles = pieces(step_of("why-agree", "servers-that-decide-alone").session.moment, TileLook)
+    assert {tile.look.term for tile in tiles} == {1}
+
+
+def test_the_key_does_not_name_hidden_heartbeats() -> None:
+    table = table_at(step_of("why-agree", "does-anybody-notice").session.moment)
+    assert not any(key_symbols(table, of_cards=False))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("step", "is_shown"), [(0, False), (2, True)])
+def test_the_timeline_shows_no_hidden_servers(person: Person, step: int, is_shown: bool) -> None:
+    view_of(person, "why-agree", step)
+    person.window.context.show_panel(PanelId.TIMELINE)
+    assert person.window.timeline.isVisible() == is_shown

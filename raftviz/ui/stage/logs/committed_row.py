@@ -67,7 +67,7 @@ def _tiles(
             command, *shorter = map(for_display, change.labels)
         look = CommittedLook(
             index,
-            entry.term,
+            marks.shown_term(entry.term),
             command or term or "?",
             size,
             short_text=term,

@@ -77,7 +77,9 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     whole = *table.harm.receipts, *reversed(tickets)
     kept = tuple([receipt for receipt in others if receipt not in tickets])
     lines, committed = heading_lines(grid, whole), table.committed
-    marks = TileMarks(has_terms=table.has_terms, has_commands=table.has_commands)
+    marks = TileMarks(
+        has_terms=table.has_terms, has_commands=table.has_commands, has_roles=table.has_roles
+    )
     label = BAND_LABEL if table.has_roles else (BAND_LABEL[0], "")
     ends = committed.last_index, table.used_index
     row = ScenePart(

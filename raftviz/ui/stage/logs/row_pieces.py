@@ -70,7 +70,7 @@ def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Pi
             has_text = not has_term or (marks.has_commands and box.w >= 2.4 * shape.small)
             text = f"after {index}" if entry.command is PREVIOUS else tile_text(entry)
             look = TileLook(
-                entry.term,
+                marks.shown_term(entry.term),
                 text if has_text else "",
                 (shape.size, shape.small if has_text else shape.size),
                 has_term,
@@ -163,9 +163,8 @@ def _deleted(
         if is_low and text and fitting(texts, sizes[1], box.w - 4) == text:
             has_term = False
         is_harmed = entry.index > row.body.log.last_index and entry.index in marks.harmed
-        look = TileLook(
-            entry.term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed
-        )
+        term = marks.shown_term(entry.term)
+        look = TileLook(term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed)
         yield Piece(with_change(look, change), box)
 
 

@@ -160,7 +160,7 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
         groups.append((_HIDDEN,))
     if known and table.hides_values:
         groups.append((_HIDDEN_VALUES,))
-    has_heartbeats = has_ring and not of_cards
+    has_heartbeats = has_ring and table.has_heartbeats and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
     words = _KEY_WORDS_WITH_COMMITS if table.has_commits else _KEY_WORDS

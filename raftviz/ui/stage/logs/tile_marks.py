@@ -8,7 +8,7 @@ from raftviz.ui.stage.model.cards.table import LogsTable
 class TileMarks(msgspec.Struct, frozen=True, gc=False):
     """The indexes at which a row has red tiles, and red ``gaps`` at which an entry is missing.
 
-    The other fields say which texts the tiles have.
+    The other fields say which texts and colors the tiles have.
     """
 
     harmed: tuple[int, ...] = ()
@@ -16,11 +16,17 @@ class TileMarks(msgspec.Struct, frozen=True, gc=False):
     has_commands: bool = True
     has_terms: bool = True
     has_serials: bool = False
+    has_roles: bool = True
+
+    def shown_term(self, term: int) -> int:
+        """Return the term that colors a tile. Without terms and leaders, different colors would mean nothing."""
+        return term if self.has_terms or self.has_roles else 1
 
 
 def tile_marks(table: LogsTable) -> list[TileMarks]:
     """Return the marks of each row."""
-    harm, texts = table.harm, (table.has_commands, table.has_terms, table.has_serials)
+    harm = table.harm
+    texts = table.has_commands, table.has_terms, table.has_serials, table.has_roles
     if not (harm.tiles or harm.gaps):
         return [TileMarks((), (), *texts)] * len(table.rows)
     return [TileMarks(*_red_places(table, row.server), *texts) for row in table.rows]

@@ -105,6 +105,10 @@ def message_state(
     if has_passed := sent.lost_us is None and _is_torn(state, *link):
         start, scale = CUT_PLACE, 1 / (1 - CUT_PLACE)
     term = 0 if "term" in flight.unknown else getattr(flight.message, "term", 0)
+    if term and state.details.isdisjoint(("terms", "roles")):  # All servers have the first color.
+        term = 1
+        if words:
+            words = replace(words, entries=tuple(replace(it, term=1) for it in words.entries))
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
     rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0

@@ -154,6 +154,7 @@ class LogsTable:
     """Whether the tiles show the serial numbers of their commands."""
     has_commits: bool = True
     has_roles: bool = True
+    has_heartbeats: bool = True
     tells_election: bool = attrs.field(default=False, eq=False)
     receipts: tuple[Receipt, ...] = ()
     selected_check: ConsistencyCheck | None = None
@@ -326,6 +327,7 @@ def logs_table(
         has_serials="sessions" in details,
         has_commits=has_commits,
         has_roles="roles" in details,
+        has_heartbeats="heartbeats" in details,
         tells_election=election is not None,
         machine_title=title,
         is_machine_topic=bool(title) and is_machine_topic(state),
