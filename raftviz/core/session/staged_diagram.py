@@ -68,6 +68,7 @@ class StagedDiagram:
     """The known stops, in order. The layout leaves room for later ones, which can belong to a copy of the run."""
     chain: LeaderChain | None = None
     """What the diagram shows instead of events."""
+    has_combs: bool = False
 
     def entry_until(self, end: Moment) -> Entry | None:
         """Return the first entry that the followed server has at the followed index during the diagram."""

@@ -169,6 +169,7 @@ class DiagramRequest:
     is_off: bool
     """Whether the author asks for the stage again."""
     chain: LeaderChain | None = None
+    has_combs: bool = False
 
 
 @attrs.frozen

@@ -60,7 +60,9 @@ def start_of(request: DiagramRequest, session: Session, progress: StepProgress) 
 def staged(request: DiagramRequest, start: Cursor, branch: Branch) -> StagedDiagram:
     """Return the diagram for a branch. If the branch forks before ``start``, the diagram begins at the fork."""
     first = shared_events(start, branch)
-    return StagedDiagram(first, request.servers, request.followed, chain=request.chain)
+    return StagedDiagram(
+        first, request.servers, request.followed, chain=request.chain, has_combs=request.has_combs
+    )
 
 
 def diagram_errors(

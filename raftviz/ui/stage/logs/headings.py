@@ -77,7 +77,9 @@ def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
     whole = *table.harm.receipts, *reversed(tickets)
     kept = tuple([receipt for receipt in others if receipt not in tickets])
     lines, committed = heading_lines(grid, whole), table.committed
-    marks = TileMarks(has_terms=table.has_terms, has_commands=table.has_commands)
+    marks = TileMarks(
+        has_terms=table.has_terms, has_commands=table.has_commands, has_roles=table.has_roles
+    )
     label = BAND_LABEL if table.has_roles else (BAND_LABEL[0], "")
     ends = committed.last_index, table.used_index
     row = ScenePart(
@@ -198,7 +200,8 @@ def _unabridged(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iter
     for first, *rivals in stacks:
         texts = [(first.labels[0], first.is_broken)]
         if rivals:
-            texts.append((" · ".join([rival.labels[0] for rival in rivals]), rivals[0].is_broken))
+            names = " · ".join([rival.labels[0] for rival in rivals])
+            texts.append((names, any(rival.is_broken for rival in rivals)))
         longest = max([text_width(text, size, bold=True) for text, _ in texts])
         wide = min(round(0.92 * longest + size), line.w - x - 2)
         place = _place(grid, line, first)

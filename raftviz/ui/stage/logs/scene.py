@@ -161,7 +161,7 @@ def key_symbols(table: LogsTable, *, of_cards: bool, has_ring: bool = True) -> _
     if known and table.hidden_values:
         groups.append((_HIDDEN_VALUES,))
         words = {**words, _HIDDEN_VALUES: (f"{table.hidden_values}: hidden",)}
-    has_heartbeats = has_ring and not of_cards
+    has_heartbeats = has_ring and table.has_heartbeats and not of_cards
     if has_heartbeats and table.has_commands and table.has_roles and not table.you:
         groups.append((HeartbeatLook(),))
     if is_mixed:
