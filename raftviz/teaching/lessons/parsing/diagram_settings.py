@@ -60,7 +60,9 @@ def read_diagram(
         )
         raise directive.error(f"unknown bookmark “{text}”{hint}", at)
     is_off = bookmark is None and _bare(text) == _OFF
-    return DiagramRequest(directive.line_at(at), bookmark, lanes, followed, is_off, has_combs)
+    return DiagramRequest(
+        directive.line_at(at), bookmark, lanes, followed, is_off, has_combs=has_combs
+    )
 
 
 def _bare(name: str) -> str:
