@@ -18,7 +18,7 @@ from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
-from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.raft.quorum import Configuration, is_quorum, quorum_index
 from raftviz.raft.rules import RULES, log_is_up_to_date
 from raftviz.raft.server import Candidate, Leader
 
@@ -43,7 +43,8 @@ def is_certain(
     if hides_rules(moment) and _rules_of_progress(moment.variants):
         return False  # The conclusion ignores a secret bug.
     if not can_commit:
-        return not _may_commit(moment, network, running)
+        may_finish = any(_may_finish_commit(moment, network, host, running) for host in running)
+        return not (may_finish or _may_commit(moment, network, running))
     has_timers = not (network.is_whiteboard or moment.history.is_recording)
     return (
         _has_predictable_rules(moment, running)
@@ -162,6 +163,20 @@ def _may_commit(moment: Moment, network: Network, running: Sequence[Host]) -> bo
             if has_copies and _may_lead(moment, host, running, members):
                 return True
     return False
+
+
+def _may_finish_commit(
+    moment: Moment, network: Network, host: Host, running: Sequence[Host]
+) -> bool:
+    """Return whether a leader may commit with the help of acknowledgements from before the partition."""
+    server = host.server
+    if not isinstance(server.role, Leader):
+        return False
+    reached = (other for other in running if is_connected(network, host.id, other.id))
+    own_side = {other.id: server.log.last_index for other in reached if other.can_write}
+    members = moment.history.cluster.configuration_of(server)
+    index = quorum_index({**server.role.match_index, **own_side}, members) or 0
+    return index > server.commit_index and server.log.term_at(index) == server.current_term
 
 
 def _may_lead(moment: Moment, host: Host, running: Sequence[Host], members: Configuration) -> bool:

@@ -71,6 +71,14 @@ def test_a_side_says_only_its_size_while_its_only_possible_leader_catches_up():
     assert label(actions, 1) == "3 servers"
 
 
+@pytest.mark.parametrize(
+    ("follower", "words"), [("S3", "2 servers"), ("S2", "2 servers, cannot commit")]
+)
+def test_a_minority_may_still_commit_what_the_other_side_has_acknowledged(follower, words):
+    copied = f"{LED}; whiteboard on; request x=1 to S1; copy S1 -> {follower}"
+    assert label(f"{copied}; partition S1 S2 | S3 S4 S5", 1) == words
+
+
 def test_an_obstacle_on_the_other_side_does_not_matter():
     assert label(f"{SPLIT}; latency 400ms for S5", 1) == "3 servers, can commit"
 
