@@ -4,11 +4,13 @@ import attrs
 
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import Decide, answering
-from raftviz.core.sim.decisions.decision import COMMIT, READ, OpenDecision
+from raftviz.core.sim.decisions.decision import ACCEPT, COMMIT, READ, OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
+from raftviz.core.sim.links.partition import is_connected
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.quorum import is_quorum
 
 
 @attrs.frozen
@@ -29,10 +31,19 @@ class Caution:
             else:
                 world.step_with(me, cluster)
 
-    @property
-    def holds_clients(self) -> bool:
-        """Whether the answer keeps the server from responding to any client."""
-        return self.decision.name in (COMMIT, READ)
+    def holds_clients(self, world: World) -> bool:
+        """Return whether the answer keeps the server, or a leader that needs it, from responding to any client."""
+        decision = self.decision
+        if decision.name != ACCEPT:
+            return decision.name in (COMMIT, READ)
+        leader = world.hosts[decision.flight.source].server
+        reached = {
+            host.id
+            for host in world.hosts.values()
+            if host.is_up and is_connected(world.network, leader.id, host.id)
+        }
+        members = world.cluster_of(leader.id).configuration_of(leader)
+        return not is_quorum(reached - {decision.server.id}, members)
 
     def _between_decisions(self, cluster: Cluster) -> Cluster:
         """Return rules with which a leader does not give in at a heartbeat or after a disk write."""

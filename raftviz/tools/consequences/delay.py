@@ -158,7 +158,9 @@ def _waited(goal: ClusterGoal, yours: Future, rafts: Future, start_us: int) -> G
     yours.begin(clock)
     shortest_us, longest_us = settings_of(world.settings, world.network).election_timeout_us
     # If only the careful server can reach the goal, a few heartbeats show that it never will.
-    is_blocked = caution is not None and (caution.holds_clients or goal.own_entry is not None)
+    is_blocked = caution is not None and (
+        caution.holds_clients(world) or goal.own_entry is not None
+    )
     span_us = shortest_us if is_blocked else _TIMEOUTS * longest_us
     yours.run(world.time_us + span_us, goal.is_reached)
     waited_us, reached_us = world.time_us - start_us, rafts.world.time_us

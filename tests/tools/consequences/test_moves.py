@@ -114,6 +114,12 @@ def test_a_client_still_waits_for_a_leader_that_keeps_committing_nothing(before)
     assert found.yours.ending == "The client still waits for its response for x=A."
 
 
+def test_a_rejection_that_blocks_the_leader_is_shown_without_the_elections_of_the_other_side():
+    moves = f"{WRITTEN}; partition S1 S2 S3 | S4 S5; copy S1 -> S3; copy S1 -> S2"
+    state = last_state(*decided(moves, 2, "accept", NO))
+    assert max(host.server.current_term for host in state.hosts.values()) == 1
+
+
 def test_the_ending_does_not_say_how_far_raft_commits():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S4"
     *_, found = decided(moves, 4, "commit", 0)
