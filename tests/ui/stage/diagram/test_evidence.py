@@ -143,3 +143,10 @@ def test_the_reader_fails_if_the_last_response_seems_lost(result):
     *others, last = sorted(picture.lines, key=lambda line: line.right)
     with pytest.raises(MissingEvidenceError):
         DiagramReader(attrs.evolve(picture, lines=[*others, attrs.evolve(last, has_head=False)]))
+
+
+@pytest.mark.parametrize(("voter", "shows_logs"), [("S2", True), ("S4", False)])
+def test_an_election_ends_with_the_logs_only_if_a_voter_refuses(voter, shows_logs):
+    session = board(f"{COMMITTED}; elect S5; elect S5 with {voter}")
+    sheet = sheet_of(scope_of(session, first=board(COMMITTED).count))
+    assert bool(sheet.log_columns) is shows_logs

@@ -89,14 +89,16 @@ def longest_text(diagrams: Sequence[Diagram], columns: Sequence[int]) -> str:
 
 def log_columns(diagrams: Sequence[Diagram], most: int) -> Sequence[int]:
     """Return the indexes that the ends of the lanes show. If logs do not matter, there are none."""
-    signs = (sign for diagram in diagrams for mark in diagram.marks for sign in mark.signs)
+    forms = {sign.form for diagram in diagrams for mark in diagram.marks for sign in mark.signs}
     scope = diagrams[0].scope
     harm = scope.harm
     wanted = [scope.entry.index] if scope.entry else [index for _, index in harm.tiles | harm.gaps]
-    has_entries = any(sign.form in TILE_FORMS for sign in signs)
     hosts = [host for diagram in diagrams for host in diagram.scope.end.state.hosts.values()]
     is_unknown = any("log" in host.unknown for host in hosts)
-    if not (wanted or has_entries or scope.cited) or is_unknown or scope.end.secrecy.hides_cards:
+    log_ends = {(log.last_index, log.last_term) for log in map(shown_log, hosts)}
+    may_explain_refusal = "no" in forms and len(log_ends) > 1
+    logs_matter = wanted or forms.intersection(TILE_FORMS) or scope.cited or may_explain_refusal
+    if not logs_matter or is_unknown or scope.end.secrecy.hides_cards:
         return range(0)
     last = max(shown_log(host).last_index for host in hosts)
     if outlined := sorted({index for _, index in scope.outlined if 0 < index <= last}):
