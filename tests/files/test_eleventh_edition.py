@@ -31,6 +31,14 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parent / "homework-11"
 
+ANSWERED_BY_LESSON = {
+    "partitions": {
+        "accept-in-the-minority": [1, True],
+        "click-every-entry-that-will-be-committed": [2, True],
+    }
+}
+"""The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
+
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay", "Gus"])
 
 
@@ -136,7 +144,9 @@ class TestProgress:
     @with_places("Eve", "Fay", "Gus")
     def test_a_place_keeps_its_moves(self, work, student, lesson):
         resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
-        assert resumed == stored("places")[student][lesson]
+        expected = stored("places")[student][lesson]
+        answers = expected["answers"] | ANSWERED_BY_LESSON.get(lesson, {})
+        assert resumed == expected | {"answers": answers}
 
 
 class TestOwnLesson:

@@ -1,0 +1,31 @@
+"""Tests of what students see after a wrong decision in the lesson on partitions."""
+
+import pytest
+
+from raftviz.core.sim.decisions.decision import NO
+from raftviz.system.generators import result_of
+from raftviz.tools.consequences.consequence import find_consequence
+from tests.teaching.lessons.lesson_steps import step_of
+
+pytestmark = [pytest.mark.usefixtures("shipped"), pytest.mark.slow]
+
+
+def endings(step, wrong):
+    """Return the last states of the cluster after a wrong answer and after Raft's answer."""
+    run = step_of("partitions", step)
+    run.solve(run.current.step)
+    (answer,) = run.current.answers.values()
+    checker, start = run.session.checker, answer.asked_at
+    found = result_of(find_consequence(checker, start, answer.decision, wrong))
+    ends = (story.open(checker, start, "ending")[-1] for story in (found.yours, found.rafts))
+    return [run.session.history.state_at(end.branch, end.count) for end in ends]
+
+
+def test_rejecting_the_own_leader_prevents_a_commit():
+    yours, rafts = endings("are-you-in-the-minority", NO)
+    assert yours.hosts[1].server.commit_index < rafts.hosts[1].server.commit_index
+
+
+def test_ignoring_the_late_acknowledgement_shows_no_leader_of_a_later_term():
+    yours, _ = endings("acknowledged-before-the-split", 2)
+    assert {host.server.current_term for host in yours.hosts.values()} == {2}
