@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
 from raftviz.core.sim.needs import NO_NEEDS, Needs
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase, Secrecy
+from raftviz.raft.sentences import Ideas
 
 
 def of_step(
@@ -20,7 +21,7 @@ def of_step(
     hides_cards: bool,
     withheld_by_step: Details = frozenset(),
 ) -> Secrecy:
-    """Return the secrecy of a lesson's step. If it hides terms, they are not taught yet."""
+    """Return the secrecy of a lesson's step."""
     secrecy = Secrecy(
         phase=phase,
         details=change.applied_to(level),
@@ -28,7 +29,7 @@ def of_step(
         withheld=change.hidden,
         introduced=change.introduced,
         withheld_by_step=withheld_by_step,
-        precedes_terms="terms" in change.hidden,
+        untaught=change.untaught,
         needs=needs,
         unmarked_servers=unmarked_servers,
         hides_clients=hides_clients,
@@ -59,7 +60,12 @@ def of_slide(
     return attrs.evolve(base, withheld=withheld, needs=base.needs | needs)
 
 
+def of_beginner(untaught: Ideas) -> Secrecy:
+    """Return the secrecy of sentences that keep no secret, but do without these ideas."""
+    return Secrecy(untaught=untaught)
+
+
 def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:
     """Return the secrecy of a story beside a run. It has no question, but hides what the author hides."""
     shown = home.details if details is None else details
-    return Secrecy(details=shown, withheld=home.withheld, precedes_terms=home.precedes_terms)
+    return Secrecy(details=shown, withheld=home.withheld, untaught=home.untaught)
