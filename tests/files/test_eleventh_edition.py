@@ -32,10 +32,11 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-11"
 
 ANSWERED_BY_LESSON = {
+    "terms-and-heartbeats": {"follow-the-old-leader": [0, True]},
     "partitions": {
         "accept-in-the-minority": [1, True],
         "click-every-entry-that-will-be-committed": [2, True],
-    }
+    },
 }
 """The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
@@ -145,7 +146,8 @@ class TestProgress:
     def test_a_place_keeps_its_moves(self, work, student, lesson):
         resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
         expected = stored("places")[student][lesson]
-        answers = expected["answers"] | ANSWERED_BY_LESSON.get(lesson, {})
+        by_lesson = ANSWERED_BY_LESSON.get(lesson, {})
+        answers = {id_: by_lesson.get(id_, own) for id_, own in expected["answers"].items()}
         assert resumed == expected | {"answers": answers}
 
 
