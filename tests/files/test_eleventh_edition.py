@@ -33,6 +33,10 @@ FILES = Path(__file__).parent / "homework-11"
 
 ANSWERED_BY_LESSON = {
     "terms-and-heartbeats": {"follow-the-old-leader": [0, True]},
+    "partitions": {
+        "accept-in-the-minority": [1, True],
+        "click-every-entry-that-will-be-committed": [2, True],
+    },
 }
 """The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
