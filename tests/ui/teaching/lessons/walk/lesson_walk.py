@@ -85,7 +85,7 @@ class LessonWalk(CuriousStudent):
             yield from super()._taking(detour)
             return
         # Enabling the commands would take a fifth of the time. Here, no words point at their buttons.
-        with patch.object(CommandActions, "update", lambda _: None):
+        with patch.object(CommandActions, "update", lambda *_: None):
             yield from super()._taking(detour)
 
     def _stray_moves(self, number):
