@@ -32,7 +32,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-11"
 
 ANSWERED_BY_LESSON = {
-    "terms-and-heartbeats": {"follow-the-old-leader": [0, True]},
     "partitions": {
         "accept-in-the-minority": [1, True],
         "click-every-entry-that-will-be-committed": [2, True],

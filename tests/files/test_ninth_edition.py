@@ -38,16 +38,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 FILES = Path(__file__).parent / "homework-9"
 
 REWRITTEN = {
-    ("Eve", "terms-and-heartbeats"),
     ("Eve", "pre-vote-and-check-quorum"),
     ("Fay", "what-is-committed"),
     ("Fay", "pre-vote-and-check-quorum"),
     ("Fay", "figure-8"),
 }
 """The half-done steps that have another run today, and so begin again."""
-
-ANSWERED_BY_LESSON = {"terms-and-heartbeats": {"follow-the-old-leader": [0, True]}}
-"""The questions whose steps have other actions today. The lesson answers them on the way to a stored place."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Cy", "Dan", "Eve", "Fay"])
 
@@ -144,10 +140,7 @@ class TestProgress:
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
         resumed = stored_meaning.resumed_with_own_bug(store, text)
         is_rewritten = (student, lesson) in REWRITTEN
-        expected = stored("places")[student][lesson]
-        if by_lesson := ANSWERED_BY_LESSON.get(lesson):
-            expected = expected | {"answers": expected["answers"] | by_lesson}
-        assert resumed == (None if is_rewritten else expected)
+        assert resumed == (None if is_rewritten else stored("places")[student][lesson])
 
 
 class TestFilesOfATeacher:

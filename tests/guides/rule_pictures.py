@@ -84,7 +84,7 @@ EXCERPTS = {
         8, "accepts without the check",
         {
             (9, Kind.COPY): "preceding entry #{message.prev_log_index}: "
-            "leader's term {message.prev_log_term} ≠ own term {server.log.last_term}"
+            "t{message.prev_log_term} at the leader ≠ t{server.log.last_term} here"
         },
         last=(9, Kind.COPY), names_terms=True,
     ),

@@ -186,8 +186,6 @@ def mistake(user):
             at for at, step in enumerate(steps) for block in step.blocks
             if isinstance(block, DecisionQuestion) and word in repr(block)
         ))  # fmt: skip
-        while lessons.run.play_action():
-            lessons.active.update()
         while lessons.run.current.question is None or lessons.steps.reading_text:
             assert lessons.steps.read_on()
         user.wait(1.5)
