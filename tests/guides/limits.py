@@ -85,6 +85,10 @@ LIMITS = {
     "Limits of lessons": {
         "maximum size of a lesson file": ("teaching.lessons.parsing.parser.MAX_SIZE", "bytes"),
         "maximum number of steps": ("teaching.lessons.parsing.parser.MAX_STEPS", ""),
+        "maximum number of leaders in a chain": (
+            "teaching.lessons.parsing.chain_parser.MOST_LEADERS",
+            "",
+        ),
         "maximum number of characters in the label of a server": (
             "teaching.lessons.parsing.label_parser.LONGEST_LABEL",
             "",

@@ -25,7 +25,7 @@ class PanelId(StrEnum):
     FUTURES = "futures"
     WRITE_RAFT = "write-raft"
     GUIDES = "guides"
-    SUMMARY = "ten-pictures"
+    RAFT_IN_TEN_PICTURES = "ten-pictures"
     GLOSSARY = "glossary"
     SYMBOLS = "legend"
     LOGS = "logs"
@@ -57,7 +57,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     PanelId.WRITE_RAFT: ("Write Raft",),
     "decisions": ("Decisions",),
     PanelId.GUIDES: ("Guides",),
-    PanelId.SUMMARY: ("Raft in ten pictures",),
+    PanelId.RAFT_IN_TEN_PICTURES: ("Raft in ten pictures",),
     PanelId.GLOSSARY: ("Glossary",),
     PanelId.SYMBOLS: ("Symbols", "Legend"),
     PanelId.LOGS: ("Logs",),  # this panel is always visible, too

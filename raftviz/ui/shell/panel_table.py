@@ -131,7 +131,7 @@ def _summary(context: AppContext) -> View:
     from raftviz.ui.teaching.help.summary_panel import SummaryView
 
     view = SummaryView(partial(is_question_open, context))
-    view.watch_wanted.connect(partial(_watch, context, PanelId.SUMMARY))
+    view.watch_wanted.connect(partial(_watch, context, PanelId.RAFT_IN_TEN_PICTURES))
     view.guide_wanted.connect(partial(show_guides, context))
     return view
 
@@ -246,7 +246,7 @@ PANELS = (
     PanelRow(PanelId.GUIDES, Place.HELP, _guides),
     PanelRow(PanelId.GLOSSARY, Place.HELP, _glossary),
     PanelRow(PanelId.SYMBOLS, Place.HELP, _legend),
-    PanelRow(PanelId.SUMMARY, Place.SUMMARY, _summary),
+    PanelRow(PanelId.RAFT_IN_TEN_PICTURES, Place.SUMMARY, _summary),
     PanelRow(PanelId.DIAGRAM, Place.DRAWER, _diagram, shows_run=True),
     PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True, shows_all_servers=True),
     PanelRow(PanelId.CLIENTS, Place.DRAWER, _clients, shows_run=True),

@@ -32,7 +32,7 @@ class Place(Enum):
 
 
 PAGES = (Place.WHY, Place.HELP, Place.SUMMARY, Place.RULES, Place.WHAT_IF)
-FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING, PanelId.SUMMARY)
+FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING, PanelId.RAFT_IN_TEN_PICTURES)
 """The panels that show runs of their own, and therefore replace the stage, the play bar and the side column."""
 _TOOLS = (Place.WRITE_RAFT, Place.LOG_REPORT)
 """The places that take the side column, unless a lesson has it."""

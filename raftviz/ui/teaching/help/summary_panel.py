@@ -22,7 +22,8 @@ class _SummaryPage(GuidePage):
     """Shows the texts of each rule beside its picture."""
 
     def _html(self, text: str, render: Callable[[str], str]) -> str:
-        parts, end = [], 0
+        parts: list[str] = []
+        end = 0
         for found in _RULE.finditer(text):
             rule, picture, caption = found.groups()
             parts += (

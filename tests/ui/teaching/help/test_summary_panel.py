@@ -20,12 +20,12 @@ def person(shared_window):
 @pytest.fixture
 def page(person):
     show_guides(person.window.context, SUMMARY_GUIDE)
-    return person.window.panels[PanelId.SUMMARY].view.page
+    return person.window.panels[PanelId.RAFT_IN_TEN_PICTURES].view.page
 
 
 def test_no_other_panel_stands_beside_the_summary(person, page):
     assert page.isVisible()
-    assert person.window.context.arrangement.shown == [PanelId.SUMMARY]
+    assert person.window.context.arrangement.shown == [PanelId.RAFT_IN_TEN_PICTURES]
 
 
 def test_each_rule_has_its_picture_beside_it(page):
